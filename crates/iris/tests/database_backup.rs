@@ -141,6 +141,7 @@ fn backups_share_their_runs_and_outlast_a_new_data_key() {
     site.lose_database();
     site.succeeds(&format!("restore {}", older.display()));
     assert_eq!(site.texts_of_bob(), ["first"]);
+    site.succeeds("admin take-over --yes");
     site.succeeds("backup --to BACKUPS --keep 1");
     site.succeeds("backup --check BACKUPS");
     assert_eq!(backups_in(&site.backups).len(), 1);

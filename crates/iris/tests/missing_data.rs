@@ -255,7 +255,7 @@ fn disk_that_comes_back_after_a_restore_is_refused_and_later_restores_are_not() 
     fs::remove_dir_all(&data).unwrap();
     succeed(&server, "restore", "other");
     assert_eq!(texts(&mut server, "b"), ["before"]);
-    assert!(fs::read_to_string(server.file(WITNESS)).unwrap().contains(" 3\n"));
+    assert_eq!(fs::read_to_string(server.file(WITNESS)).unwrap().split(' ').nth(2), Some("3"));
 }
 
 #[test]

@@ -371,6 +371,7 @@ const fn time_limit(request: &AdminRequest) -> Duration {
             | AdminRequest::Cells(_)
             | AdminRequest::Bot(_)
             | AdminRequest::Files(_)
+            | AdminRequest::TakeOver { .. }
     ) {
         UPGRADE_TIME_LIMIT
     } else {

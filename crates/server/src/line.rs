@@ -31,6 +31,9 @@ pub(crate) const REGISTER: &str = "line";
 /// Number of the hexadecimal digits of a cluster's id.
 const CLUSTER_DIGITS: usize = 16;
 
+/// Number of the beats whose nonces the register keeps. That covers one beat of each core in each place.
+const NONCES: usize = 128;
+
 /// The name of a line. That of the first is the cluster's id, and later ones add random digits.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct LineId(String);
@@ -47,7 +50,13 @@ pub(crate) struct Beat {
 pub(crate) struct Line {
     pub(crate) id: LineId,
     pub(crate) beats: u64,
+    /// A random number for each of the last beats, the newest first. Two clones count alike, but draw other numbers.
+    nonces: Vec<u32>,
     pub(crate) origin: Origin,
+    /// The last beat of the predecessor in the directory from which the data were restored.
+    pub(crate) restored_at: Option<Beat>,
+    /// Number of the operator's take-overs. A place that has missed one catches up at the next beat.
+    take_overs: u64,
     /// `true` once the file store has a note of this line. A store without notes is the wrong one from then on.
     pub(crate) has_store: bool,
 }
@@ -59,7 +68,7 @@ pub(crate) enum Origin {
     First,
     /// A restore or an import goes on from the end of this line.
     Continues(LineId),
-    /// The data have found that a clone has gone on from this beat.
+    /// The data have found that another server has gone on from this beat.
     Fork(Beat),
     /// `iris restore --rehearsal`: the line writes to no place of another.
     Rehearsal,
@@ -90,7 +99,7 @@ impl fmt::Display for LineId {
 
 impl Line {
     pub(crate) fn first(cluster: ClusterId) -> Self {
-        Self { id: LineId(cluster.to_string()), beats: 0, origin: Origin::First, has_store: false }
+        Self::new(LineId(cluster.to_string()), Origin::First)
     }
 
     /// Reads the line of the data in `engine`, without waiting for the standbys of a database.
@@ -99,9 +108,12 @@ impl Line {
         Self::decode(engine, found.as_ref().map(|(_, value)| &*value.bytes))
     }
 
-    /// Makes the data in `engine` a new line, which goes on from the end of `parent`, or else of their own.
-    pub(crate) fn begin(engine: &Engine, parent: Option<&LineId>) -> Result<Self> {
-        Self::update(engine, |stored| stored.next(Origin::Continues(parent.unwrap_or(&stored.id).clone())))
+    /// Makes the data in `engine` a new line, which goes on from the beat `restored_at`, or else from the end of their own.
+    pub(crate) fn begin(engine: &Engine, restored_at: Option<&Beat>) -> Result<Self> {
+        Self::update(engine, |stored| {
+            let parent = restored_at.map_or(&stored.id, |beat| &beat.line);
+            Ok(Self { restored_at: restored_at.cloned(), ..stored.next(Origin::Continues(parent.clone()))? })
+        })
     }
 
     /// Changes the stored line. Calls `change` again if another thread or core has come first.
@@ -123,7 +135,33 @@ impl Line {
     /// Returns a new line of the same data.
     pub(crate) fn next(&self, origin: Origin) -> Result<Self> {
         let id = LineId(format!("{}{}", self.id.cluster(), hexadecimal(&*random::<8>()?).as_str()));
-        Ok(Self { id, beats: 0, origin, has_store: false })
+        Ok(Self::new(id, origin))
+    }
+
+    /// Returns a new line that goes on with the same file store.
+    pub(crate) fn next_in_place(&self, origin: Origin) -> Result<Self> {
+        Ok(Self { has_store: self.has_store, ..self.next(origin)? })
+    }
+
+    fn new(id: LineId, origin: Origin) -> Self {
+        Self { id, beats: 0, nonces: Vec::new(), origin, restored_at: None, take_overs: 0, has_store: false }
+    }
+
+    fn beat(&mut self, nonce: u32) {
+        self.beats += 1;
+        self.nonces.insert(0, nonce);
+        self.nonces.truncate(NONCES);
+    }
+
+    fn nonce(&self) -> u32 {
+        self.nonces.first().copied().unwrap_or(0)
+    }
+
+    /// Returns `true` if another copy of these data has written `note` in the name of this line.
+    pub(crate) fn is_cloned(&self, note: &Note) -> bool {
+        let age = self.beats.checked_sub(note.beats).and_then(|age| usize::try_from(age).ok());
+        note.line == self.id
+            && age.is_none_or(|age| self.nonces.get(age).is_some_and(|own| *own != note.nonce))
     }
 
     pub(crate) fn last_beat(&self) -> Beat {

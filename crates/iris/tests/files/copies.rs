@@ -8,8 +8,8 @@ use super::device::Device;
 use super::seaweedfs::SeaweedFs;
 use super::{download, start, wait_until_left};
 use crate::backup::{command, done, refusal};
-use crate::support::DevServer;
 use crate::support::pages::{page, wait_until};
+use crate::support::{DevServer, iris, run};
 
 /// A server with a first backup, which has the files `a1` and `a2`.
 struct Site {
@@ -32,15 +32,19 @@ impl Site {
 
     /// Restores on another machine, and starts the server there. Also returns the output of the restore.
     fn restore(&self, name: &str, flags: &[&str]) -> (DevServer, String) {
+        let said = self.restore_only(name, flags);
+        (start(&self.folder.join(name), &self.section), said)
+    }
+
+    fn restore_only(&self, name: &str, flags: &[&str]) -> String {
         let directory = self.folder.join(name);
         std::fs::create_dir(&directory).unwrap();
         std::fs::copy(self.real.directory().join("master.key"), directory.join("master.key")).unwrap();
         let config = super::configuration(&directory, &self.section);
-        let mut restore = crate::support::iris();
         let (code, said, errors) =
-            crate::support::run(restore.args(["restore", &self.backups, "--config", &config]).args(flags));
+            run(iris().args(["restore", &self.backups, "--config", &config]).args(flags));
         assert_eq!(code, Some(0), "{said}{errors}");
-        (start(&directory, &self.section), said)
+        said
     }
 
     /// Makes a backup of `server` that keeps only itself, and returns its name.
@@ -85,6 +89,8 @@ fn restore_ignores_the_backups_and_revocations_of_a_copy_and_keeps_those_of_a_re
     let mut site = Site::new(folder.path(), String::new());
     let (copy, _) = site.restore("copy", &[]);
     revoke(&copy, "carol");
+    // The copy counts as the replacement until the beat after this backup.
+    site.back_up(&site.real);
     let of_real = site.back_up(&site.real);
     site.back_up(&copy);
     let of_copy = site.back_up(&copy);
@@ -118,6 +124,8 @@ fn rehearsal_writes_nothing_and_a_copy_deletes_in_a_real_bucket_only_after_its_t
     let mut site = Site::new(folder.path(), service.new_bucket("iris"));
     let deleted = Device::log_in(&site.real, "alice").send_file("bob", 0xa3, b"third");
     site.back_up(&site.real);
+    // The first note may still wait for the new service.
+    done(&site.real, &["admin", "take-over", "--yes"]);
     let shared = || {
         let listing = Command::new("ls").args(["-lR", "--full-time", &site.backups]).output().unwrap().stdout;
         (service.objects("iris"), String::from_utf8(listing).unwrap())
@@ -166,6 +174,24 @@ fn snapshot_of_the_data_or_of_the_whole_machine_undoes_no_revocation() {
         assert!(is_revoked(&server, user), "{user}");
         assert!(!problems(&server).contains("\"warning\""), "{}", problems(&server));
     }
+}
+
+#[test]
+fn data_that_their_original_has_outlived_displace_no_backup_and_start_as_a_copy() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut site = Site::new(folder.path(), String::new());
+    let clone = folder.path().join("clone");
+    assert_eq!(site.real.stop(), Some(0));
+    copy_folder(site.real.directory(), &clone);
+    site.restore_only("early", &[]);
+    site.real.restart();
+    let newest = site.back_up(&site.real);
+    site.real.kill();
+    let (code, _, warning) =
+        run(iris().args(["backup", "--keep", "1", "--to", &site.backups, "--dir"]).arg(&clone));
+    assert!(code == Some(0) && warning.contains("an older copy"), "{warning}");
+    assert!(site.restore_only("late", &[]).contains(&format!("restored the backup {newest}")));
+    assert!(problems(&start(&folder.path().join("early"), "")).contains("counts as a copy"));
 }
 
 #[test]

@@ -17,7 +17,7 @@ use super::since::{Found, Since};
 use crate::config::{self, Config};
 use crate::line::place::{is_store_used, lineage_in};
 use crate::line::succession::Lineage;
-use crate::line::{Line, Origin};
+use crate::line::{Beat, Line, Note, Origin};
 use crate::storage::{Storage, data_key, master_keys, witness};
 
 /// Note on a backup whose key ring cannot be opened.
@@ -37,6 +37,8 @@ pub(super) struct Chosen {
     pub(super) is_rehearsal: bool,
     /// The lines whose records the restore repeats.
     lineage: Lineage,
+    /// The last beat of the last of those lines.
+    end: Option<Beat>,
     ring: KeyRing,
     master: MasterKeys,
 }
@@ -77,7 +79,9 @@ impl Chosen {
         let is_current = open.master == master.current;
         let wrapped =
             if is_current { open.wrapped } else { open.ring.wrap(&master.current, *random::<12>()?)? };
-        let lineage = Lineage::through(backups.beat_of(&name).as_ref(), &backups.notes()?);
+        let notes = backups.notes()?;
+        let lineage = Lineage::through(backups.beat_of(&name).as_ref(), &notes);
+        let end = notes.iter().find(|note| Some(&note.line) == lineage.end.as_ref()).map(Note::last_beat);
         Ok(Self {
             backups,
             directory: location.directory,
@@ -86,6 +90,7 @@ impl Chosen {
             wrapped,
             is_rehearsal,
             lineage,
+            end,
             ring: open.ring,
             master,
         })
@@ -181,7 +186,7 @@ pub(super) fn begin_line(
         Line::update(&engine, |line| line.next(Origin::Rehearsal))?;
         used
     } else {
-        Line::begin(&engine, backup.lineage.end.as_ref())?;
+        Line::begin(&engine, backup.end.as_ref())?;
         // Backups on a disk that can only be read are restored, too.
         since.reserve_generation(&cell, used).inspect_err(on_unreserved).unwrap_or(used)
     };

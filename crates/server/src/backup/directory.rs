@@ -301,17 +301,25 @@ impl BackupDirectory {
     fn displaced(&self, keep: u32, line: &Line) -> Result<Vec<String>> {
         let sight = Place::Backups(self.directory.clone()).read(&line.id)?;
         let look = sight.glance(line);
-        let is_in = |lineage: &Lineage, name: &str| lineage.includes(self.beat_of(name).as_ref());
+        if line.is_cloned(&look.note) {
+            tracing::warn!(
+                "these data are an older copy, so no backup is removed, and only --at restores theirs"
+            );
+            return Ok(Vec::new());
+        }
         let mut names = self.names(true)?;
         if look.standing.owned().is_none() {
             // A line that was replaced has left its earlier backups to its successor.
             let real = Lineage::real(&sight.notes);
             let is_real = real.end.as_ref() == Some(&line.id);
-            names.retain(|name| self.is_made_by(name, &line.id) && (is_real || !is_in(&real, name)));
+            names
+                .retain(|name| self.is_made_by(name, &line.id) && (is_real || !self.belongs_to(name, &real)));
         }
         let own = Lineage::ending_with(&look.note);
-        let whole =
-            names.iter().enumerate().filter(|(_, name)| !name.ends_with(INCOMPLETE) && is_in(&own, name));
+        let whole = names
+            .iter()
+            .enumerate()
+            .filter(|(_, name)| !name.ends_with(INCOMPLETE) && self.belongs_to(name, &own));
         let oldest = whole.rev().nth((keep as usize).saturating_sub(1)).map_or(0, |(number, _)| number);
         names.truncate(oldest);
         Ok(names)

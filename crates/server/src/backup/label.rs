@@ -23,7 +23,10 @@ pub(super) struct Label {
     pub(super) note: Note,
     /// Time of the server's clock at which the backup began, in milliseconds.
     began_ms: u64,
+    /// The records of its own line that it contains. It may lack those of ancestors, if it was restored from another directory.
     pub(super) contains: Contained,
+    /// `true` if it was made of an older copy of its line's data. Only `--at` restores it.
+    is_stale: bool,
 }
 
 impl BackupDirectory {
@@ -46,13 +49,20 @@ impl BackupDirectory {
         {
             tracing::warn!("this server has left no note beside its backups: {error:#}");
         }
-        let lineage = Lineage::ending_with(&note);
-        // Stale data lack what their line has recorded later.
-        let is_known =
-            |beat: Option<&Beat>| lineage.includes(beat) && !beat.is_some_and(|beat| line.is_behind(beat));
-        let contains = Since::of(self.path()).present(is_known)?;
+        let is_stale = line.is_cloned(&note);
         note.beats = note.beats.min(line.beats);
-        Ok(Label { note, began_ms: now.0, contains })
+        // Stopped data may be a snapshot from just after their last beat.
+        let is_applied = |beat: Option<&Beat>| {
+            !is_stale && beat.is_none_or(|beat| beat.line == line.id && beat.number < note.beats)
+        };
+        let contains = Since::of(self.path()).present(is_applied)?;
+        Ok(Label { note, began_ms: now.0, contains, is_stale })
+    }
+
+    /// Returns `true` if the backup `name` is one of those among which a restore of `lineage` chooses.
+    pub(super) fn belongs_to(&self, name: &str, lineage: &Lineage) -> bool {
+        self.label(name)
+            .is_none_or(|label| !label.is_stale && lineage.includes(Some(&label.note.last_beat())))
     }
 
     pub(super) fn write_label(&self, name: &str, label: &Label) -> Result<()> {
@@ -92,7 +102,7 @@ impl BackupDirectory {
     /// Returns the names of the finished backups of the real server, and then those of its copies. The oldest come first.
     pub(super) fn real_and_others(&self) -> Result<(Vec<String>, Vec<String>)> {
         let real = Lineage::real(&self.notes()?);
-        Ok(self.names(true)?.into_iter().partition(|name| real.includes(self.beat_of(name).as_ref())))
+        Ok(self.names(true)?.into_iter().partition(|name| self.belongs_to(name, &real)))
     }
 
     /// Returns the number of the backups that `line` has not made.
@@ -104,9 +114,18 @@ impl BackupDirectory {
         self.beat_of(name).map_or(line.is_first(), |beat| beat.line == *line)
     }
 
-    /// Removes the records that every finished backup contains.
-    pub(super) fn prune_records(&self) -> Result<()> {
+    /// Removes the records that every finished backup contains. Once only the owner's backups are left, the records of its
+    /// ancestors go, too.
+    pub(super) fn prune_records(&self, line: &Line) -> Result<()> {
+        let since = Since::of(self.path());
+        let names = self.names(true)?;
         let contents = |name: &String| self.label(name).map(|label| label.contains).unwrap_or_default();
-        Since::of(self.path()).prune(&self.names(true)?.iter().map(contents).collect::<Vec<_>>())
+        since.prune(&names.iter().map(contents).collect::<Vec<_>>())?;
+        let look = Place::Backups(self.path().to_owned()).read(&line.id)?.glance(line);
+        if look.standing.owned().is_some() && !line.id.is_first() && self.count_of_others(&line.id)? == 0 {
+            let is_inherited = |beat: &Beat| look.note.ancestors.contains_key(&beat.line);
+            since.prune(&[since.present(|beat| beat.is_some_and(is_inherited))?])?;
+        }
+        Ok(())
     }
 }

@@ -102,7 +102,7 @@ pub(crate) trait BackupSource: Send + Sync {
         }
         let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.list_keys()?))?;
         if !self.has_other_backups(to) {
-            backups.prune_records()?;
+            backups.prune_records(&self.list_keys()?.line)?;
         }
         let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
         // Its list names the missing files, too, so the pruning has removed no copy of them.

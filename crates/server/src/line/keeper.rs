@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use iris_edge::{Clock as _, SystemClock};
 use iris_server_limits::{DEPENDENCY_PROBE_MS, LINE_BEAT_MS, LINE_NOTES_MAX};
 use iris_types::Monotonic;
@@ -24,7 +24,8 @@ pub(super) enum Task {
     /// Reads the place, and writes nothing. So an owner can still delete on a full disk.
     Glance,
     Beat,
-    TakeOver,
+    /// Beats, even in a file store that the line has not used before.
+    Adopt,
 }
 
 pub(super) struct Keeper {
@@ -34,8 +35,8 @@ pub(super) struct Keeper {
     watch: Watch,
     clock: SystemClock,
     next_beat: Monotonic,
-    /// `true` if the last beat has failed. Only the first failure is logged.
-    is_failing: bool,
+    /// The pause after the last beat, if that has failed.
+    retry_ms: Option<u64>,
 }
 
 impl Keeper {
@@ -43,7 +44,7 @@ impl Keeper {
         let place = Place::open(&name, &shared.config)?;
         let clock = SystemClock::new();
         let next_beat = clock.now().monotonic;
-        Ok(Self { name, place, shared, watch: Watch::default(), clock, next_beat, is_failing: false })
+        Ok(Self { name, place, shared, watch: Watch::default(), clock, next_beat, retry_ms: None })
     }
 
     /// Beats and carries out `orders`, until their sender is dropped.
@@ -56,13 +57,19 @@ impl Keeper {
                 Err(RecvTimeoutError::Disconnected) => return self.shared.show(&self.name, None),
             }
             if self.clock.now().monotonic >= self.next_beat || self.misses_its_store() {
-                let failure = self.carry_out(Task::Beat).err();
-                if let Some(error) = failure.as_ref().filter(|_| !self.is_failing) {
-                    tracing::warn!("cannot note in {} that this server runs: {error:#}", self.name);
-                }
-                self.is_failing = failure.is_some();
+                self.beat();
             }
         }
+    }
+
+    fn beat(&mut self) {
+        let Err(error) = self.carry_out(Task::Beat) else { return self.retry_ms = None };
+        if self.retry_ms.is_none() {
+            tracing::warn!("cannot note in {} that this server runs: {error:#}", self.name);
+        }
+        let retry_ms = self.retry_ms.map_or(DEPENDENCY_PROBE_MS, |last| (2 * last).min(LINE_BEAT_MS));
+        self.retry_ms = Some(retry_ms);
+        self.next_beat = self.clock.now().monotonic.plus_millis(retry_ms);
     }
 
     /// Returns `true` if the file store lacks the note of this line, as after the loss of a mount.
@@ -72,58 +79,70 @@ impl Keeper {
     }
 
     fn carry_out(&mut self, task: Task) -> Result<State> {
-        let result = self.visit(task);
-        match &result {
-            Ok(state) => self.shared.show(&self.name, Some(*state)),
-            // The other lines may not reach the place either, so their silence means nothing.
-            Err(_) => self.watch = Watch::default(),
-        }
-        result
-    }
-
-    fn visit(&mut self, task: Task) -> Result<State> {
+        // Another core may use the store for the first time meanwhile, so this comes before the place is read.
         let before = Line::read(&self.shared.engine)?;
-        let sight = self.place.read(&before.id)?;
-        let is_store = self.name == PlaceName::Files;
-        if is_store && before.has_store && sight.notes.is_empty() && task != Task::TakeOver {
+        let sight = self.read(&before)?;
+        let is_unused = sight.notes.is_empty() && !sight.is_used;
+        let state = if self.name == PlaceName::Files && before.has_store && is_unused && task != Task::Adopt {
             self.watch = Watch::default();
             self.next_beat = self.clock.now().monotonic;
-            return Ok(State::WrongStore);
-        }
-        let found = sight.note_of(&before).map(Note::last_beat);
+            State::WrongStore
+        } else {
+            State::Known(self.visit(task, &sight)?)
+        };
+        self.shared.show(&self.name, Some(state));
+        Ok(state)
+    }
+
+    fn read(&mut self, line: &Line) -> Result<Sight> {
+        let mut sight = self.place.read(&line.id).inspect_err(|_| {
+            // The other lines may not reach the place either, so their silence means nothing.
+            self.watch = Watch::default();
+            // A backup disk may be away for good. A file store keeps its refusals.
+            if self.name != PlaceName::Files {
+                self.shared.show(&self.name, None);
+            }
+        })?;
+        // A server of 0.3 may use a place without having left a trace yet.
+        let is_private = self.name == PlaceName::Files && self.shared.has_private_store();
+        sight.is_used |= line.is_rehearsal() && !is_private;
+        Ok(sight)
+    }
+
+    fn visit(&mut self, task: Task, sight: &Sight) -> Result<Standing> {
         let line = Line::read(&self.shared.engine)?;
-        let glance = sight.glance(&line).standing;
-        let is_known = found.as_ref().is_some_and(|beat| beat.line == line.id && !line.is_behind(beat));
-        if glance == Standing::Reader {
-            ensure!(
-                task != Task::TakeOver,
-                "a rehearsal takes nothing over: restore again without --rehearsal"
-            );
-            self.next_beat = self.clock.now().monotonic.plus_millis(LINE_BEAT_MS);
+        let found = sight.note_of(&line);
+        let stored = sight.glance(&line);
+        let now = self.clock.now().monotonic;
+        if stored.standing == Standing::Reader {
+            self.next_beat = now.plus_millis(LINE_BEAT_MS);
+            return Ok(Standing::Reader);
         }
-        if glance == Standing::Reader || (task == Task::Glance && is_known) {
-            return Ok(State::Known(glance));
+        if task == Task::Glance && found.map_or(line.id.is_first(), |note| !line.is_cloned(note)) {
+            let look = self.watch.look(&line, sight, now);
+            // A new term counts only once it is written.
+            if look.note.term == stored.note.term {
+                return Ok(look.standing);
+            }
         }
 
-        let line = self.shared.beat(found.as_ref())?;
-        let now = self.clock.now().monotonic;
-        let Look { note, standing } =
-            if task == Task::TakeOver { sight.take_over(&line) } else { self.watch.look(&line, &sight, now) };
+        let line = self.shared.beat(found)?;
+        let Look { note, standing } = self.watch.look(&line, sight, now);
         self.place.write(&note)?;
-        if note.claims && (found.is_none() || task == Task::TakeOver) {
+        if note.claims && (found.is_none() || task == Task::Adopt) {
             self.place.claim_if_empty(&line.id)?;
         }
-        if is_store && !line.has_store {
+        if self.name == PlaceName::Files && !line.has_store {
             self.shared.update(|line| Ok(Line { has_store: true, ..line }))?;
         }
         self.next_beat = now.plus_millis(LINE_BEAT_MS);
         if standing == Standing::Owner {
-            if glance != Standing::Owner {
+            if stored.standing != Standing::Owner {
                 tracing::info!("this server owns {}, and deletes there what it does not need", self.name);
             }
-            self.forget_old_copies(&sight, &note)?;
+            self.forget_old_copies(sight, &note)?;
         }
-        Ok(State::Known(standing))
+        Ok(standing)
     }
 
     /// Removes the notes of the oldest copies, because each look reads all notes.

@@ -14,6 +14,10 @@ pub(super) type Counters = BTreeMap<LineId, u64>;
 pub(crate) struct Note {
     pub(crate) line: LineId,
     pub(crate) beats: u64,
+    /// The random number of that beat.
+    pub(super) nonce: u32,
+    /// The line's number of take-overs when it wrote the note.
+    pub(super) take_overs: u64,
     /// The lines from which this one goes on, each up to the beat at which it was left.
     pub(crate) ancestors: Counters,
     /// The greatest term in the place when the line came, or one more than that when it became the owner. 0 if nobody owned it.

@@ -10,6 +10,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use futures_util::future::join_all;
 use iris_admin::problem::Subject;
+use iris_server_files::random;
 use iris_server_limits::{FILE_STORE_MS_MAX, LINE_BEAT_MS, LINE_ORDERS_MAX, LINE_START_MS, LINE_WAIT_MS};
 use iris_store::Engine;
 use iris_worker::Cell;
@@ -20,13 +21,15 @@ use super::keeper::{Keeper, Order, Task};
 use super::place::PlaceName;
 use super::problems::State;
 use super::watch::{Owned, Standing};
-use super::{Beat, Line, Origin};
+use super::{Beat, Line, Note, Origin};
 use crate::backup::directory::BackupDirectory;
 use crate::backup::revocations::directories;
 use crate::config::Config;
 use crate::files::collector::Ownership;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
+
+const NOT_A_REHEARSAL: &str = "a rehearsal takes nothing over: restore again without --rehearsal";
 
 /// The way to the keepers. They end when this value is dropped.
 pub(crate) struct Places {
@@ -72,9 +75,7 @@ impl Places {
             states: Mutex::default(),
             is_open: RwLock::new(true),
         };
-        // A clone of the data directory has its own copy of the files in it.
-        let is_private = config.files_beside_data().is_some() && config.file_directory().is_some();
-        let wait = Duration::from_millis(if is_private { 0 } else { LINE_START_MS });
+        let wait = Duration::from_millis(if shared.has_private_store() { 0 } else { LINE_START_MS });
         let places = Arc::new(Self {
             shared: Arc::new(shared),
             keepers: Mutex::default(),
@@ -91,7 +92,7 @@ impl Places {
     /// Starts the keepers, and waits a moment for their first beats.
     pub(crate) async fn start(&self) -> Result<()> {
         self.update_keepers()?;
-        self.ask_all(Task::Beat).await;
+        self.ask_all(Task::Beat, LINE_WAIT_MS).await;
         Ok(())
     }
 
@@ -130,13 +131,11 @@ impl Places {
     /// Describes what [`Self::take_over`] would let this server delete.
     pub(crate) async fn preview(&self) -> Result<String> {
         let line = self.line();
-        ensure!(!line.is_rehearsal(), "a rehearsal takes nothing over: restore again without --rehearsal");
+        ensure!(!line.is_rehearsal(), NOT_A_REHEARSAL);
         let mut text = Vec::new();
-        for (name, state) in self.ask_all(Task::Glance).await {
+        for (name, state) in self.ask_all(Task::Glance, FILE_STORE_MS_MAX).await {
             text.push(match &state {
-                Ok(state) => {
-                    state.problem(&name).map_or(format!("this server owns {name}"), |problem| problem.text)
-                }
+                Ok(state) => state.describe(&name),
                 Err(error) => format!("{name} cannot be read: {error:#}"),
             });
             match (&name, state) {
@@ -155,18 +154,23 @@ impl Places {
         Ok(text.join("\n"))
     }
 
-    /// Makes this server the owner of all its places.
+    /// Makes this server the owner of all its places. One that is away follows when it is back.
     pub(crate) async fn take_over(&self) -> Result<String> {
-        let results = self.ask_all(Task::TakeOver).await;
+        ensure!(!self.line().is_rehearsal(), NOT_A_REHEARSAL);
+        let shared = Arc::clone(&self.shared);
+        let store = move || shared.update(|line| Ok(Line { take_overs: line.take_overs + 1, ..line }));
+        #[allow(clippy::disallowed_methods, reason = "a database that hangs must not stop the time limit")]
+        tokio::task::spawn_blocking(store).await??;
+        let results = self.ask_all(Task::Adopt, FILE_STORE_MS_MAX).await;
         *lock(&self.deletes_from) = Instant::now();
         self.taken_over.notify_one();
         let describe = |(name, result): &(PlaceName, Result<State>)| match result {
-            Ok(_) => format!("this server owns {name}"),
-            Err(error) => format!("{name} may not be taken over: {error:#}"),
+            Ok(state) => state.describe(name),
+            Err(error) => {
+                format!("warning: this server takes over {name} as soon as it can write there: {error:#}")
+            }
         };
-        let text = results.iter().map(describe).collect::<Vec<_>>().join("\n");
-        ensure!(results.iter().all(|(_, result)| result.is_ok()), "{text}");
-        Ok(text)
+        Ok(results.iter().map(describe).collect::<Vec<_>>().join("\n"))
     }
 
     /// Ends all writes to a data directory, after a last beat, by which any copy of it from before this stop is known as stale.
@@ -199,9 +203,9 @@ impl Places {
         Ok(())
     }
 
-    async fn ask_all(&self, task: Task) -> Vec<(PlaceName, Result<State>)> {
+    async fn ask_all(&self, task: Task, limit_ms: u64) -> Vec<(PlaceName, Result<State>)> {
         let all: Vec<PlaceName> = lock(&self.keepers).keys().cloned().collect();
-        let results = join_all(all.iter().map(|name| self.ask(name, task, LINE_WAIT_MS))).await;
+        let results = join_all(all.iter().map(|name| self.ask(name, task, limit_ms))).await;
         all.into_iter().zip(results).collect()
     }
 
@@ -229,7 +233,7 @@ impl Ownership for Arc<Places> {
     async fn found_no_rows(&self) -> Result<()> {
         if self.shared.config.cluster.is_none() && self.shared.status.file_store() == Some(State::WrongStore)
         {
-            self.ask(&PlaceName::Files, Task::TakeOver, FILE_STORE_MS_MAX).await?;
+            self.ask(&PlaceName::Files, Task::Adopt, FILE_STORE_MS_MAX).await?;
         }
         Ok(())
     }
@@ -248,18 +252,26 @@ impl Ownership for Arc<Places> {
 }
 
 impl Shared {
+    /// Returns `true` if the files are in the data directory, so that each copy of the server has its own.
+    pub(super) fn has_private_store(&self) -> bool {
+        self.config.files_beside_data().is_some() && self.config.file_directory().is_some()
+    }
+
     pub(super) fn line(&self) -> Line {
         lock(&self.line).clone()
     }
 
-    /// Raises the counter in the register and in the witness. `found` is this line's last beat by the note in a place. If a clone
-    /// has made that, these data go on as a new line.
-    pub(super) fn beat(&self, found: Option<&Beat>) -> Result<Line> {
-        self.update(|line| match found {
-            Some(beat) if line.is_behind(beat) && !line.is_rehearsal() => {
-                Ok(Line { has_store: line.has_store, ..line.next(Origin::Fork(line.last_beat()))? })
+    /// Raises the counter in the register and in the witness. `found` is this line's note in a place. If a clone has written
+    /// that, these data go on as a new line.
+    pub(super) fn beat(&self, found: Option<&Note>) -> Result<Line> {
+        self.update(|mut line| {
+            if let Some(note) = found.filter(|note| line.is_cloned(note) && !line.is_rehearsal()) {
+                let common =
+                    Beat { line: line.id.clone(), number: line.beats.min(note.beats.saturating_sub(1)) };
+                line = line.next_in_place(Origin::Fork(common))?;
             }
-            _ => Ok(Line { beats: line.beats + 1, ..line }),
+            line.beat(u32::from_be_bytes(*random::<4>()?));
+            Ok(line)
         })
     }
 

@@ -25,6 +25,10 @@ impl State {
         }
     }
 
+    pub(super) fn describe(self, place: &PlaceName) -> String {
+        self.problem(place).map_or_else(|| format!("this server owns {place}"), |problem| problem.text)
+    }
+
     pub(super) fn problem(self, place: &PlaceName) -> Option<Problem> {
         let Self::Known(standing) = self else { return Some(wrong_store()) };
         let (severity, text, remedy) = match standing {

@@ -77,10 +77,10 @@ impl Sight {
     }
 
     /// Makes `line` the owner, and all other lines replaced.
-    pub(super) fn take_over(&self, line: &Line) -> Look {
+    fn take_over(&self, line: &Line, note: Note) -> Look {
         let silence = Silence { others: Counters::new(), millis: LINE_ALIVE_MS };
         let term = self.term().saturating_add(1);
-        self.judge(line, Note { beats: line.beats, term, claims: true, silence, ..self.glance(line).note })
+        self.judge(line, Note { take_overs: line.take_overs, term, claims: true, silence, ..note })
     }
 
     fn first_note(&self, line: &Line) -> Note {
@@ -89,10 +89,13 @@ impl Sight {
             Origin::Fork(beat) => Some(&beat.line),
             Origin::First | Origin::Rehearsal => None,
         };
-        // The place may know later lines than the backup from which this one was restored.
-        let heir = real_lines(&self.notes).pop().filter(|_| parent.is_some());
+        let of_parent = self.notes.iter().find(|note| Some(&note.line) == parent);
+        // The place may know later lines than the directory from which this one was restored.
+        let is_later =
+            |heir: &&Note| of_parent.is_none_or(|parent| heir.ancestors.contains_key(&parent.line));
+        let heir = real_lines(&self.notes).pop().filter(|_| parent.is_some()).filter(is_later);
         let mut ancestors = Counters::new();
-        for note in self.notes.iter().filter(|note| Some(&note.line) == parent).chain(heir) {
+        for note in of_parent.into_iter().chain(heir) {
             for (ancestor, beats) in note.ancestors.iter().chain([(&note.line, &note.beats)]) {
                 let left = ancestors.entry(ancestor.clone()).or_default();
                 *left = (*left).max(*beats);
@@ -105,6 +108,8 @@ impl Sight {
         Note {
             line: line.id.clone(),
             beats: line.beats,
+            nonce: line.nonce(),
+            take_overs: 0,
             ancestors,
             term: self.term() + u64::from(claims),
             claims,
@@ -144,7 +149,7 @@ impl Sight {
 impl Watch {
     /// Looks for a beat of `line`, and counts the time since the last look if no other line has beaten.
     pub(super) fn look(&mut self, line: &Line, sight: &Sight, now: Monotonic) -> Look {
-        let mut note = Note { beats: line.beats, ..sight.glance(line).note };
+        let mut note = Note { beats: line.beats, nonce: line.nonce(), ..sight.glance(line).note };
         if let Some((then, last)) = self.last.take().filter(|(_, last)| last.others == note.silence.others) {
             // Two suspended machines wake together, so one look cannot show that a running line has stopped.
             let most_ms = if last.millis < LINE_ALIVE_MS { LINE_START_MS } else { LINE_LOOK_MS_MAX };
@@ -152,10 +157,11 @@ impl Watch {
             note.silence.millis = note.silence.millis.max(watched_ms);
         }
         self.last = Some((now, note.silence.clone()));
-        match sight.judge(line, note) {
-            Look { standing: Standing::Successor { left_ms: 0 }, .. } => sight.take_over(line),
-            look => look,
+        let look = sight.judge(line, note);
+        if look.standing == (Standing::Successor { left_ms: 0 }) || look.note.take_overs < line.take_overs {
+            return sight.take_over(line, look.note);
         }
+        look
     }
 }
 

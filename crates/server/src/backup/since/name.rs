@@ -24,8 +24,7 @@ pub(super) struct RecordName<'a> {
     pub(super) beat: Option<Beat>,
 }
 
-/// The records that a backup contains, as the number of the last file of each writer. A record is written after its commit,
-/// so a backup contains all that were there when it began, whatever the clocks say.
+/// The records that a backup contains, as the number of the last file of each writer. No clock has a part in this.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(in crate::backup) struct Contained(BTreeMap<String, u64>);
 

@@ -32,7 +32,7 @@ impl World {
 
     fn add(&mut self, origin: Origin) -> Standing {
         let server = self.servers.len();
-        self.servers.push((Line { id: id(server), beats: 0, origin, has_store: false }, Watch::default()));
+        self.servers.push((Line::new(id(server), origin), Watch::default()));
         self.beat(server)
     }
 
@@ -42,14 +42,14 @@ impl World {
 
     fn beat(&mut self, server: usize) -> Standing {
         let (line, watch) = &mut self.servers[server];
-        line.beats += 1;
+        line.beat(server as u32);
         let look = watch.look(line, &self.sight, Monotonic(self.now));
         self.write(look)
     }
 
     fn take_over(&mut self, server: usize) -> Standing {
-        self.servers[server].0.beats += 1;
-        self.write(self.sight.take_over(&self.servers[server].0))
+        self.servers[server].0.take_overs += 1;
+        self.beat(server)
     }
 
     fn write(&mut self, Look { note, standing }: Look) -> Standing {
@@ -154,6 +154,26 @@ fn cores_of_one_line_do_not_add_up_their_silence() {
     let mut world = World::with_a_restore();
     world.servers.push((world.servers[1].0.clone(), Watch::default()));
     assert_eq!(world.run(&[1, 2], 70), [Successor { left_ms: 2 * HOUR }; 2]);
+}
+
+#[test]
+fn clone_is_noticed_although_both_have_counted_as_far() {
+    let mut world = World::default();
+    world.add(Origin::First);
+    let mut other = world.servers[0].0.clone();
+    assert!(!other.is_cloned(&world.sight.notes[0]));
+    world.beat(0);
+    for _ in 0..3 {
+        assert!(other.is_cloned(&world.sight.notes[0]));
+        other.beat(7);
+    }
+}
+
+#[test]
+fn restore_of_a_copy_is_a_copy() {
+    let mut world = World::with_a_restore();
+    world.beat(0);
+    assert_eq!(world.add(Origin::Continues(id(1))), Copy);
 }
 
 #[test]
