@@ -120,3 +120,21 @@ tests:
           - exp_labels: { instance: a, subject: files, severity: critical }
             exp_annotations: { summary: "a: people cannot send or open files; see docs/runbooks/services.md" }
       - { alertname: IrisFilesFail, eval_time: 6m, exp_alerts: [] }
+
+  - name: a purge alerts if it stays late, and old data after a restore are no wrong clock
+    interval: 1m
+    input_series:
+      - series: iris_purge_wait_seconds{job="iris", instance="a"}
+        values: 518400x400
+      - series: iris_purge_wait_seconds{job="iris", instance="b"}
+        values: 3456000x60 259200x340
+      - series: iris_problems{job="iris", instance="b", subject="clock", severity="notice"}
+        values: 1x400
+    alert_rule_test:
+      - { alertname: IrisPurgeStuck, eval_time: 59m, exp_alerts: [] }
+      - { alertname: IrisClockWrong, eval_time: 59m, exp_alerts: [] }
+      - alertname: IrisPurgeStuck
+        eval_time: 390m
+        exp_alerts:
+          - exp_labels: { job: iris, instance: a, severity: warning }
+            exp_annotations: { summary: "a: removed messages have waited more than 5 days for their purge" }

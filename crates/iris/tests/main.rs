@@ -59,6 +59,7 @@ mod scheduled_backups;
 mod screen;
 mod scripts;
 mod server_fixtures;
+mod settled_time;
 mod setup;
 mod shedding;
 mod sign_on;

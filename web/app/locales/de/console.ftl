@@ -13,6 +13,7 @@ console-sign-out-everywhere = Abmeldung überall
 console-new-owner-of-group = Neuer Eigentümer einer Gruppe
 console-change-of-limits = Änderung der Grenzen
 console-backup = Sicherung
+console-confirm-clock = Bestätigung der Uhrzeit
 console-take-over = Übernahme der Dateien und Sicherungen
 console-revocation-of-token = Widerruf eines Tokens
 console-rotation-of-key = Wechsel eines Schlüssels

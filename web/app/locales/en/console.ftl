@@ -13,6 +13,7 @@ console-sign-out-everywhere = Sign-out everywhere
 console-new-owner-of-group = New owner of a group
 console-change-of-limits = Change of limits
 console-backup = Backup
+console-confirm-clock = Confirmation of the clock
 console-take-over = Take-over of files and backups
 console-revocation-of-token = Revocation of a token
 console-rotation-of-key = Rotation of a key

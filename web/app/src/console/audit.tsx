@@ -51,6 +51,7 @@ const ACTIONS: Record<string, string> = {
   'back-up': t('console-backup'),
   'revoke-token': t('console-revocation-of-token'),
   'take-over': t('console-take-over'),
+  'confirm-clock': t('console-confirm-clock'),
   'rotate-key': t('console-rotation-of-key'),
   plan: t('console-change-of-cluster'),
   lift: t('console-end-of-isolation'),
