@@ -10,7 +10,7 @@ use serde_json::json;
 use super::clock::{DAY_S, HOUR_S};
 use super::fault::Kind;
 use super::plan::{Damage, Draft, Engine, Meanwhile, Person, Setup, Store, picked};
-use super::server::TOKEN_SECRET;
+use super::server::{CONFIGURATION, TOKEN_SECRET};
 use super::world::{KEEP_ALL, World};
 use super::{actions, judge};
 
@@ -38,7 +38,7 @@ pub(super) fn wrong_clock(
 }
 
 pub(super) fn empty_store(world: &mut World, is_lost: bool, events: &[Meanwhile]) -> Result<()> {
-    if world.ledger.living().all(|message| message.parts.is_empty()) {
+    if world.ledger.living_parts().next().is_none() {
         return Ok(());
     }
     world.back_up(KEEP_ALL)?;
@@ -65,7 +65,7 @@ pub(super) fn damaged_file(
     restores: bool,
     events: &[Meanwhile],
 ) -> Result<()> {
-    let parts = world.ledger.living().flat_map(|message| &message.parts);
+    let parts = world.ledger.living_parts();
     let Some(part) = picked(parts, pick) else { return Ok(()) }; // There is no file.
     let path = world.server.store.join(part);
     world.back_up(KEEP_ALL)?;
@@ -86,7 +86,7 @@ pub(super) fn damaged_file(
     world.start()
 }
 
-fn spoil(path: &Path, damage: Damage) -> std::io::Result<()> {
+pub(super) fn spoil(path: &Path, damage: Damage) -> std::io::Result<()> {
     let mut bytes = fs::read(path)?;
     let middle = bytes.len() / 2;
     match damage {
@@ -95,6 +95,21 @@ fn spoil(path: &Path, damage: Damage) -> std::io::Result<()> {
         Damage::Removed => return fs::remove_file(path),
     }
     fs::write(path, bytes)
+}
+
+/// Lets the server find less room than its reserve.
+pub(super) fn full_disk(world: &mut World, events: &[Meanwhile]) -> Result<()> {
+    if world.server.setup.engine != Engine::Files {
+        return Ok(());
+    }
+    let file = world.server.file(CONFIGURATION);
+    let usual = fs::read_to_string(&file)?;
+    fs::write(&file, format!("{usual}[storage]\nreserve_bytes = {}\n", 1_u64 << 50))?;
+    actions::outage(world, 0)?;
+    judge::is_reported(world, "disk", "a full disk")?;
+    go_on(world, events)?;
+    fs::write(&file, usual)?;
+    actions::outage(world, 0)
 }
 
 pub(super) fn failing_bucket(world: &mut World, status: u16, events: &[Meanwhile]) -> Result<()> {

@@ -86,7 +86,13 @@ fn erase(server: &Server, user: &str) -> Result<()> {
 pub(super) fn outage(world: &mut World, days: u32) -> Result<()> {
     world.stop()?;
     world.pass(i64::from(days) * DAY_S)?;
-    world.start()
+    world.start()?;
+    // The server cannot tell a long outage from a wrong clock.
+    if days > 7 {
+        judge::is_reported(world, "clock", "a gap of more than a week")?;
+        world.server.run(&["admin", "clock", "--confirm", "--yes"])?;
+    }
+    Ok(())
 }
 
 /// Replaces the server by one that is restored on a new machine.
@@ -97,7 +103,8 @@ pub(super) fn restore(world: &mut World, pick: Option<usize>) -> Result<()> {
     let backup = world.backups.restore(&server, pick, &[])?;
     world.replaced = Some(std::mem::replace(&mut world.server, server));
     world.server.start()?;
-    go_back(world, &backup.contents)
+    go_back(world, &backup.contents)?;
+    finish_upgrade(world)
 }
 
 /// Records that the running server has gone back to `contents`, and checks its retention.
@@ -176,7 +183,13 @@ pub(super) fn upgrade(world: &mut World, program: &Path) -> Result<()> {
         program.clone_into(installed);
     }
     world.start()?;
-    if world.server.setup.engine == Engine::Postgres {
+    finish_upgrade(world)?;
+    world.backups.include_bucket()
+}
+
+/// Finishes the upgrade of a database that has the format of the earlier release. A server on files does that by itself.
+fn finish_upgrade(world: &mut World) -> Result<()> {
+    if world.server.setup.engine == Engine::Postgres && world.server.run(&["upgrade"])?.contains("--finish") {
         world.back_up(KEEP_ALL)?;
         world.server.run(&["upgrade", "--finish"])?;
     }

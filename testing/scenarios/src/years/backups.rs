@@ -18,6 +18,8 @@ pub(super) struct Backups {
     own: Vec<Backup>,
     /// Names of all backups so far, also those of copies.
     seen: BTreeSet<String>,
+    /// Names of the backups that have left the bucket out.
+    without_files: BTreeSet<String>,
 }
 
 #[derive(Clone)]
@@ -31,7 +33,7 @@ impl Backups {
     pub(super) fn new(site: &Path) -> Result<Self> {
         let directory = site.join("backups");
         fs::create_dir(&directory)?;
-        Ok(Self { directory, own: Vec::new(), seen: BTreeSet::new() })
+        Ok(Self { directory, own: Vec::new(), seen: BTreeSet::new(), without_files: BTreeSet::new() })
     }
 
     pub(super) fn path(&self) -> String {
@@ -78,6 +80,17 @@ impl Backups {
     /// Leaves all earlier backups out of later restores, because they need the configuration of a former server.
     pub(super) fn forget(&mut self) {
         self.own.clear();
+    }
+
+    /// Makes later backups copy the bucket, which an upgraded server does only on request.
+    pub(super) fn include_bucket(&mut self) -> Result<()> {
+        self.without_files = self.names()?;
+        Ok(fs::create_dir_all(self.directory.join("files"))?)
+    }
+
+    /// Leaves the backups out of later restores that need a bucket which is given up.
+    pub(super) fn forget_those_without_files(&mut self) {
+        self.own.retain(|backup| !self.without_files.contains(&backup.name));
     }
 
     pub(super) fn picked(&self, pick: usize) -> Result<Backup> {

@@ -19,11 +19,15 @@ pub(super) enum Kind {
     RotateMasterKey,
     RotateDataKey,
     Move,
+    MoveFiles,
+    RemoveFiles,
     Upgrade,
     Kill,
     WrongClock,
     EmptyStore,
     DamagedFile,
+    DamagedBackup,
+    FullDisk,
     FailingBucket,
     StaleCopy,
     ReturningOriginal,
@@ -83,6 +87,7 @@ impl Dice {
         let few_days = self.one_of(&[0, 1, 4, 8]);
         let choice = self.0.bool();
         let meanwhile = self.meanwhile();
+        let damage = self.one_of(&[Damage::FlippedBit, Damage::CutShort, Damage::Removed]);
         match kind {
             Kind::Delete => Step::Delete { pick },
             Kind::Timer => {
@@ -99,6 +104,8 @@ impl Dice {
             Kind::RotateMasterKey => Step::RotateMasterKey,
             Kind::RotateDataKey => Step::RotateDataKey,
             Kind::Move => Step::Move(self.setup()),
+            Kind::MoveFiles => Step::MoveFiles,
+            Kind::RemoveFiles => Step::RemoveFiles { author: self.one_of(&Person::ALL) },
             Kind::Upgrade => Step::Upgrade,
             Kind::Kill => Step::Kill,
             Kind::WrongClock => Step::WrongClock {
@@ -107,10 +114,9 @@ impl Dice {
                 meanwhile,
             },
             Kind::EmptyStore => Step::EmptyStore { is_lost: choice, meanwhile },
-            Kind::DamagedFile => {
-                let damage = self.one_of(&[Damage::FlippedBit, Damage::CutShort, Damage::Removed]);
-                Step::DamagedFile { pick, damage, restores: choice, meanwhile }
-            }
+            Kind::DamagedFile => Step::DamagedFile { pick, damage, restores: choice, meanwhile },
+            Kind::DamagedBackup => Step::DamagedBackup { pick, damage },
+            Kind::FullDisk => Step::FullDisk { meanwhile },
             Kind::FailingBucket => Step::FailingBucket { status: self.one_of(&[403, 503]), meanwhile },
             Kind::StaleCopy => Step::StaleCopy,
             Kind::ReturningOriginal => Step::ReturningOriginal { days: few_days },

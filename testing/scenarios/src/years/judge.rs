@@ -120,6 +120,11 @@ fn files(ledger: &Ledger, reader: &mut Member, path: &Path) -> Result<()> {
         let answer =
             reader.device.try_ask("download", reader.in_chat(message.draft.chat, "download", arguments))?;
         let result = answer.fields["name"].as_str().unwrap_or("other bytes");
+        if message.file_removed_for_s.is_some() {
+            let detail = format!("the removed file of {} gives {result}", text_of(message.number));
+            ensure!(result == "file_gone", Kind::MessageReturned.because(detail));
+            continue;
+        }
         ensure!(
             fs::read(path).is_ok_and(|bytes| bytes == file_of(message.number, length)),
             Kind::FileLost.because(format!("the file of {} gives {result}", text_of(message.number)))
@@ -132,7 +137,7 @@ fn files(ledger: &Ledger, reader: &mut Member, path: &Path) -> Result<()> {
 /// Checks that the bytes of removed messages have left. Texts are encrypted, so only the server's counter shows their purge.
 fn erasure(world: &World) -> Result<()> {
     let messages = &world.ledger.messages;
-    for message in messages.iter().filter(|message| message.must_be_erased()) {
+    for message in messages.iter().filter(|message| message.file_must_be_erased()) {
         let is_erased = || Ok(message.parts.iter().all(|part| !world.server.store.join(part).exists()));
         let detail = format!("the file of {} is still stored", text_of(message.number));
         ensure!(poll(PATIENCE, is_erased)?, Kind::BytesStay.because(detail));

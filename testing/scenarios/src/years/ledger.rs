@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::allowance::Allowance;
 use super::clock::{DAY_S, HOUR_S};
-use super::plan::Draft;
+use super::plan::{Draft, Person};
 
 /// Running time within which the bytes of a removed message have to leave.
 const PURGE_S: i64 = 7 * DAY_S;
@@ -55,6 +55,8 @@ pub(super) struct Message {
     /// Names of the parts of its file in the file store.
     pub(super) parts: Vec<String>,
     pub(super) is_deleted: bool,
+    /// Seconds for which the present data have been served since an administrator has removed its file.
+    pub(super) file_removed_for_s: Option<i64>,
     sent_s: i64,
     /// Time of its last repetition after a restore, or else `sent_s`.
     repeated_s: i64,
@@ -73,6 +75,10 @@ impl Message {
     /// Returns `true` if the server has had the time to erase its bytes.
     pub(super) const fn must_be_erased(&self) -> bool {
         self.removed_for_s >= PURGE_S
+    }
+
+    pub(super) fn file_must_be_erased(&self) -> bool {
+        self.must_be_erased() || self.file_removed_for_s >= Some(PURGE_S)
     }
 }
 
@@ -123,6 +129,9 @@ impl Ledger {
             } else if is_healthy {
                 message.removed_for_s += seconds;
             }
+            if let Some(removed_s) = message.file_removed_for_s.as_mut().filter(|_| is_healthy) {
+                *removed_s += seconds;
+            }
             message.is_purged |= message.must_be_erased();
         }
     }
@@ -141,6 +150,7 @@ impl Ledger {
     pub(super) fn restore(&mut self, contents: &Contents) -> Option<u32> {
         for message in &mut self.messages {
             message.removed_for_s = 0;
+            message.file_removed_for_s = message.file_removed_for_s.and(Some(0));
             message.loss = if contents.messages.contains(&message.number) {
                 None
             } else if message.draft.file_bytes.is_some() {
@@ -193,6 +203,24 @@ impl Ledger {
     /// Returns the messages that the server has to have.
     pub(super) fn living(&self) -> impl Iterator<Item = &Message> {
         self.messages.iter().filter(|message| self.verdict(message, Source::Server) == Verdict::MustExist)
+    }
+
+    /// Returns the parts that the file store has to have.
+    pub(super) fn living_parts(&self) -> impl Iterator<Item = &String> {
+        self.living()
+            .filter(|message| message.file_removed_for_s.is_none())
+            .flat_map(|message| &message.parts)
+    }
+
+    /// Records that an administrator has removed all files of `author` that the server has.
+    pub(super) fn remove_files_of(&mut self, author: Person) {
+        for message in self
+            .messages
+            .iter_mut()
+            .filter(|message| message.draft.author == author && message.loss.is_none())
+        {
+            message.file_removed_for_s.get_or_insert(0);
+        }
     }
 
     fn retention_s(&self) -> Option<i64> {

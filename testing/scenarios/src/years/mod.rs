@@ -14,6 +14,7 @@ mod clock;
 mod device;
 mod draw;
 mod fault;
+mod files;
 mod judge;
 mod ledger;
 mod people;

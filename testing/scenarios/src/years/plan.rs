@@ -81,6 +81,12 @@ pub(super) enum Step {
     RotateDataKey,
     /// The data are imported into another server.
     Move(Setup),
+    /// The files move from a directory to a bucket, or back.
+    MoveFiles,
+    /// An administrator removes all files of one person.
+    RemoveFiles {
+        author: Person,
+    },
     /// A plan with this step begins on the latest release.
     Upgrade,
     Kill,
@@ -100,6 +106,15 @@ pub(super) enum Step {
         pick: usize,
         damage: Damage,
         restores: bool,
+        meanwhile: Vec<Meanwhile>,
+    },
+    /// The copy of a file in the backups is damaged.
+    DamagedBackup {
+        pick: usize,
+        damage: Damage,
+    },
+    /// The disk of the data has less room than the server's reserve for a while.
+    FullDisk {
         meanwhile: Vec<Meanwhile>,
     },
     /// The bucket answers every request with this status for a while.

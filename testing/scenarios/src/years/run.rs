@@ -12,7 +12,7 @@ use super::clock::DAY_S;
 use super::fault::{Fault, Kind};
 use super::plan::{Plan, Step};
 use super::world::World;
-use super::{accidents, actions, judge};
+use super::{accidents, actions, files, judge};
 
 /// The binaries of a run, and its output.
 pub(super) struct Runner {
@@ -90,6 +90,8 @@ impl Runner {
             Step::RotateMasterKey => actions::rotate_master_key(world),
             Step::RotateDataKey => actions::rotate_data_key(world),
             Step::Move(setup) => actions::move_to(world, setup),
+            Step::MoveFiles => files::change_store(world),
+            Step::RemoveFiles { author } => files::remove(world, author),
             Step::Upgrade => actions::upgrade(world, &self.iris),
             Step::Kill => accidents::kill(world),
             Step::WrongClock { days_ahead, at_boot, meanwhile } => {
@@ -99,6 +101,8 @@ impl Runner {
             Step::DamagedFile { pick, damage, restores, meanwhile } => {
                 accidents::damaged_file(world, pick, damage, restores, &meanwhile)
             }
+            Step::DamagedBackup { pick, damage } => files::damaged_copy(world, pick, damage),
+            Step::FullDisk { meanwhile } => accidents::full_disk(world, &meanwhile),
             Step::FailingBucket { status, meanwhile } => accidents::failing_bucket(world, status, &meanwhile),
             Step::StaleCopy => accidents::stale_copy(world),
             Step::ReturningOriginal { days } => accidents::returning_original(world, days),
@@ -115,6 +119,7 @@ const fn is_judged(step: &Step) -> bool {
         Step::Send(_)
             | Step::Delete { .. }
             | Step::Retention { .. }
+            | Step::RemoveFiles { .. }
             | Step::Revoke
             | Step::Erase
             | Step::Pass { days: ..7 }

@@ -36,8 +36,8 @@ pub(super) struct Site {
     /// The clock of all servers.
     pub(super) clock: Clock,
     pub(super) buckets: Buckets,
-    /// Name of the bucket that new servers get.
-    bucket: String,
+    /// Number of the bucket that new servers get.
+    bucket: usize,
     database: Option<PostgresServer>,
     servers: usize,
 }
@@ -51,7 +51,7 @@ impl Site {
             program: program.to_owned(),
             clock: Clock::new(directory, "servers")?,
             buckets: Buckets::start(directory.join("buckets"))?,
-            bucket: "bucket-0".to_owned(),
+            bucket: 0,
             database: None,
             servers: 0,
         })
@@ -76,7 +76,7 @@ impl Site {
 
     /// Gives later servers an empty bucket.
     pub(super) fn change_bucket(&mut self) {
-        self.bucket = format!("bucket-{}", self.servers);
+        self.bucket += 1;
     }
 
     fn server(&mut self, setup: Setup) -> Result<Server> {
@@ -87,23 +87,30 @@ impl Site {
         if setup.engine == Engine::Postgres {
             sections += &self.new_database();
         }
-        let store = match (setup.store, setup.engine) {
-            (Store::Directory, Engine::Files) => directory.join("state/data/files"),
+        let (section, store) = self.file_store(&directory, setup)?;
+        Server::new(directory, setup, store, &(sections + &section), self.program.clone(), self.clock.clone())
+    }
+
+    /// Prepares the file store of the server in `directory`. Returns its section of the configuration, and its folder.
+    pub(super) fn file_store(&self, directory: &Path, setup: Setup) -> Result<(String, PathBuf)> {
+        let (section, folder) = match (setup.store, setup.engine) {
+            (Store::Directory, Engine::Files) => {
+                return Ok((String::new(), directory.join("state/data/files")));
+            }
             (Store::Directory, Engine::Postgres) => {
-                sections += "[files]\ndirectory = 'files'\n";
-                fs::create_dir(directory.join("files"))?;
-                directory.join("files")
+                ("[files]\ndirectory = 'files'\n".to_owned(), directory.join("files"))
             }
             (Store::Bucket, _) => {
-                sections += &format!(
-                    "[files.s3]\nendpoint = 'http://{}'\nbucket = '{}'\naccess_key_id = 'iris'\nsecret_key_file = '../s3.secret'\n",
-                    self.buckets.address, self.bucket
+                let bucket = format!("bucket-{}", self.bucket);
+                let section = format!(
+                    "[files.s3]\nendpoint = 'http://{}'\nbucket = '{bucket}'\naccess_key_id = 'iris'\nsecret_key_file = '../s3.secret'\n",
+                    self.buckets.address
                 );
-                fs::create_dir_all(self.buckets.folder(&self.bucket))?;
-                self.buckets.folder(&self.bucket)
+                (section, self.buckets.folder(&bucket))
             }
         };
-        Server::new(directory, setup, store, &sections, self.program.clone(), self.clock.clone())
+        fs::create_dir_all(&folder)?;
+        Ok((section, folder))
     }
 
     /// Creates an empty database, and returns its section of the configuration.
