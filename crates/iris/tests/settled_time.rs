@@ -48,7 +48,8 @@ fn restore_keeps_a_deletion_and_the_longer_retention() {
     let [mistake, _] =
         ["mistake", "kept"].map(|text| alice.ask("send", json!({"to": "bob", "text": text}), "sent"));
     done(&server, &["backup", "--to", backups]);
-    alice.ask("delete", json!({"to": "bob", "message": {"from": "alice", "id": mistake["id"]}}), "sent");
+    let deletion = json!({"with": "bob", "message": {"from": "alice", "id": mistake["id"]}});
+    assert_eq!(alice.ask("delete", deletion, "sent")["seq"], 3);
     alice.quit();
 
     for (last, expected) in [(400, 400), (30, 90)] {

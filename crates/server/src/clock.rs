@@ -10,7 +10,6 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_core_runtime::{Core, CoreClock};
-use iris_edge::CoreLink as _;
 use iris_server_limits::{CLOCK_JUMP_MS, CLOCK_READ_MS, CLOCK_STORE_MS, RETENTION_CAUTION_MS, SETTLING_MS};
 use iris_store::Engine;
 use iris_types::{Monotonic, Timestamp};
@@ -67,7 +66,7 @@ impl Timekeeper {
             stored.confirmations = stored.confirmations.max(found.map_or(0, |found| found.confirmations)) + 1;
             stored.clock = SettledClock::new(wall);
             // After a conflict with another core, the next round builds on its value.
-            if !may_store(cores) || stored.write(engine, version)? {
+            if stored.write(engine, version)? {
                 self.adopt(stored, cores);
                 return Ok(());
             }
@@ -84,10 +83,7 @@ impl Timekeeper {
             let writes = state.mono >= due || doubt != stored_doubt;
             let awaits_confirmation = doubt.is_some() || state.lag_ms() > CLOCK_JUMP_MS;
             // The engine's own watch reports its errors. An older value only lets the next start wait for more.
-            if may_store(cores)
-                && (writes || awaits_confirmation)
-                && self.exchange(engine, cores, writes).unwrap_or(false)
-            {
+            if (writes || awaits_confirmation) && self.exchange(engine, cores, writes).unwrap_or(false) {
                 due = state.mono.plus_millis(CLOCK_STORE_MS);
                 stored_doubt = doubt;
             }
@@ -148,10 +144,6 @@ impl State {
     fn retention_wait_ms(&self) -> u64 {
         self.retention_since.plus_millis(RETENTION_CAUTION_MS).millis_since(self.mono)
     }
-}
-
-fn may_store(cores: &[Arc<Core>]) -> bool {
-    cores.iter().all(|core| core.format() >= StoredClock::FORMAT)
 }
 
 #[cfg(test)]

@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use iris_server_limits::{PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
 use iris_tables::{RunMeta, Table, Window};
-use iris_types::{Attributes, ConversationId, RemovedMessage, Timestamp};
+use iris_types::{Attributes, ConversationId, RemovedMessage, Timestamp, VnodeId};
 
 use crate::removal::{Redaction, Removals};
-use crate::restored::{RestoredRemovals, days_of};
+use crate::restored::{RestoredHorizon, RestoredRemovals, days_of};
 use crate::rows::PurgeRow;
 use crate::settled::SettledTime;
 
@@ -23,7 +23,10 @@ pub struct PurgeRows {
     expiries: BTreeSet<(Window, Window)>,
     retention: Option<Window>,
     /// The set that all vnodes share. It is no row.
-    pub restored: Arc<RestoredRemovals>,
+    restored: Arc<RestoredRemovals>,
+    /// This vnode's horizons in that set. They end with their purge, because they would otherwise take the messages that are
+    /// sent later, while the clock is behind.
+    horizons: Vec<RestoredHorizon>,
     /// Greatest number in a [`PurgeRow::Restored`].
     purged_batches: u32,
 }
@@ -90,8 +93,24 @@ impl PurgeRows {
             }
             (PurgeRow::Retention { before }, false) => self.retention = Some(before),
             (PurgeRow::Retention { .. }, true) => self.retention = None,
-            (PurgeRow::Restored { batches }, _) => self.purged_batches = self.purged_batches.max(batches),
+            (PurgeRow::Restored { batches }, _) => {
+                self.purged_batches = self.purged_batches.max(batches);
+                self.horizons.retain(|one| one.batch >= batches);
+            }
         }
+    }
+
+    /// Gives the rows of `vnode` the removals that restores have stored.
+    pub fn set_restored(&mut self, vnode: VnodeId, restored: &Arc<RestoredRemovals>) {
+        self.restored = Arc::clone(restored);
+        self.horizons = restored.horizons(vnode).to_vec();
+        self.horizons.retain(|one| one.batch >= self.purged_batches);
+    }
+
+    /// Returns the latest horizon of the purges up to `now` that a restore has undone.
+    #[must_use]
+    pub fn horizon(&self, now: Timestamp) -> Option<Timestamp> {
+        self.horizons.iter().filter(|one| one.at <= now).map(|one| one.horizon.before).max()
     }
 
     /// Returns `true` if a restore has brought bodies back that no purge has looked for yet.
@@ -120,8 +139,7 @@ impl PurgeRows {
 
     #[must_use]
     pub fn redaction(&self, cutoff: Cutoff) -> Redaction {
-        let retained_from =
-            cutoff.retained_from().max(self.restored.horizon(self.purged_batches)).unwrap_or_default();
+        let retained_from = cutoff.retained_from().max(self.horizon(cutoff.now)).unwrap_or_default();
         let restored = (self.restored.batches > 0).then(|| Arc::clone(&self.restored));
         Redaction { removals: Arc::clone(&self.removals), restored, now: cutoff.now, retained_from }
     }
@@ -188,10 +206,8 @@ impl PurgeRows {
         let retention = retained_from.map(|before| PurgeRow::Retention { before });
         let restored =
             self.has_restored_bodies().then(|| PurgeRow::Restored { batches: self.restored.batches });
-        if restored.is_some() {
-            spans.extend(&self.restored.spans);
-        }
-        if let Some(last) = self.restored.horizon(self.purged_batches).map(Window::of) {
+        spans.extend(self.restored.spans(self.purged_batches));
+        if let Some(last) = self.horizon(cutoff.now).map(Window::of) {
             spans.insert((self.retention.unwrap_or_default().min(last), last));
         }
         PurgePlan { redaction: self.redaction(cutoff), spans, is_sweep: false, done, retention, restored }

@@ -4,13 +4,13 @@
 //! in another backup. Any vnode may have a copy, so all share one set. It hides the messages at once, and each vnode purges
 //! them once. The set does not change while a core runs.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_server_limits::RESTORED_DELETIONS_MAX;
 use iris_tables::Window;
 use iris_types::files::StoredFile;
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
-use iris_types::{ConversationId, MessageId, Seq, Timestamp, UserId};
+use iris_types::{ConversationId, Epoch, MessageId, Seq, Timestamp, UserId, VnodeId};
 
 use crate::{Author, Side};
 
@@ -33,18 +33,33 @@ pub enum AuthorName<'a> {
     Side(Side),
 }
 
+/// The time `before` which a retention has purged all messages of a vnode. Its record is dated by the purge's settled time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Horizon {
+    pub vnode: VnodeId,
+    pub epoch: Epoch,
+    pub before: Timestamp,
+}
+
 /// The removals that all restores of the data have stored, in numbered batches.
 #[derive(Debug, Default)]
 pub struct RestoredRemovals {
     pub(crate) batches: u32,
-    /// Ascending.
+    /// Ascending, with their authors.
     messages: Vec<(DeletedMessage, UserId)>,
     files: BTreeSet<StoredFile>,
     previews: BTreeSet<(ConversationId, Seq, Timestamp)>,
-    /// First and last day of each span in which those messages were sent.
-    pub(crate) spans: BTreeSet<(Window, Window)>,
-    /// Number of a batch, and the time before which a retention had purged all messages.
-    horizons: Vec<(u32, Timestamp)>,
+    /// First and last day of each span in which those messages were sent, with the last batch that has one of them.
+    spans: BTreeMap<(Window, Window), u32>,
+    horizons: BTreeMap<VnodeId, Vec<RestoredHorizon>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct RestoredHorizon {
+    pub batch: u32,
+    /// Time by which the purge was made. Like any end of a message, it takes effect only when that time has come.
+    pub at: Timestamp,
+    pub horizon: Horizon,
 }
 
 impl<'a> From<&'a Author> for AuthorName<'a> {
@@ -57,20 +72,26 @@ impl<'a> From<&'a Author> for AuthorName<'a> {
 }
 
 impl RestoredRemovals {
-    /// Returns the set of `batches` batches. The lists are in the order of their batches, and messages have their authors.
+    /// Returns the set of `batches` batches. The lists are in the order of their batches. Each message has its batch and author.
     #[must_use]
     pub fn new(
         batches: u32,
-        mut messages: Vec<(DeletedMessage, UserId)>,
+        messages: Vec<(u32, DeletedMessage, UserId)>,
         files: Vec<StoredFile>,
-        horizons: Vec<(u32, Timestamp)>,
+        horizons: Vec<RestoredHorizon>,
     ) -> Self {
-        messages.drain(..messages.len().saturating_sub(RESTORED_DELETIONS_MAX));
-        messages.sort_unstable();
-        let previews = messages.iter().map(|(one, _)| (one.conversation, one.seq, one.sent_at)).collect();
-        let spans = messages.iter().map(|(message, _)| days_of(message.id)).collect();
         let files = files.into_iter().rev().take(RESTORED_DELETIONS_MAX).collect();
-        Self { batches, messages, files, previews, spans, horizons }
+        let mut all = Self { batches, files, ..Self::default() };
+        for (batch, message, author) in messages.into_iter().rev().take(RESTORED_DELETIONS_MAX) {
+            all.previews.insert((message.conversation, message.seq, message.sent_at));
+            all.spans.entry(days_of(message.id)).or_insert(batch);
+            all.messages.push((message, author));
+        }
+        all.messages.sort_unstable();
+        for restored in horizons {
+            all.horizons.entry(restored.horizon.vnode).or_default().push(restored);
+        }
+        all
     }
 
     /// Returns `true` if the message is deleted. Another author's message with the same id is not.
@@ -95,10 +116,14 @@ impl RestoredRemovals {
         self.previews.contains(&(conversation, seq, sent_at))
     }
 
-    /// Returns the latest horizon in the batches from `first` on. A horizon ends with its purge, because it would otherwise
-    /// take the messages that are sent later, while the clock is behind.
-    pub(crate) fn horizon(&self, first: u32) -> Option<Timestamp> {
-        self.horizons.iter().filter(|(batch, _)| *batch >= first).map(|(_, before)| *before).max()
+    /// Returns the spans of days with the messages of the batches from `first` on.
+    pub(crate) fn spans(&self, first: u32) -> impl Iterator<Item = (Window, Window)> {
+        self.spans.iter().filter(move |(_, batch)| **batch >= first).map(|(span, _)| *span)
+    }
+
+    #[must_use]
+    pub fn horizons(&self, vnode: VnodeId) -> &[RestoredHorizon] {
+        self.horizons.get(&vnode).map_or(&[], Vec::as_slice)
     }
 }
 

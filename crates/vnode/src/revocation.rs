@@ -5,7 +5,7 @@
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
 //! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
-//! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: its date;
+//! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: vnode 2, epoch, date;
 //! 23 a file: conversation 16, id 16, created-at.
 
 use bytes::{BufMut, Bytes};
@@ -14,12 +14,12 @@ use iris_types::files::StoredFile;
 use iris_types::hook::HookHash;
 use iris_types::keys::RevocationCause;
 use iris_types::request::TokenInfo;
-use iris_types::{ConversationId, DeviceId, Epoch, FileId, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Epoch, FileId, Timestamp, UserId, VnodeId};
 
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
-use crate::restored::DeletedMessage;
+use crate::restored::{DeletedMessage, Horizon};
 use crate::{ChunkNumber, RevokedDevice, Side, UserState, attach, revoke_tokens};
 
 /// The side that is written for the author of a message in a group.
@@ -78,17 +78,15 @@ pub enum Revoked {
         epoch: Epoch,
         number: u64,
     },
-    /// All messages from `before` this time, the *horizon*, which a retention has purged. The user is the author of notices.
-    Purged {
-        before: Timestamp,
-    },
+    /// The messages that a retention has purged from a vnode. The user is the author of notices.
+    Purged(Horizon),
 }
 
 impl Revoked {
     /// Returns `true` if release 0.3 can read this kind. It refuses a whole list for one that it cannot.
     #[must_use]
     pub const fn is_known_to_0_3(&self) -> bool {
-        !matches!(self, Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged { .. })
+        !matches!(self, Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged(_))
     }
 }
 
@@ -170,7 +168,7 @@ impl Revocation {
             | Revoked::Message(_)
             | Revoked::File(_)
             | Revoked::Retention { .. }
-            | Revoked::Purged { .. } => Vec::new(),
+            | Revoked::Purged(_) => Vec::new(),
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -210,7 +208,7 @@ impl Revocation {
             | Revoked::Message(_)
             | Revoked::File(_)
             | Revoked::Retention { .. }
-            | Revoked::Purged { .. }
+            | Revoked::Purged(_)
             | Revoked::Erased => false,
         }
     }
@@ -279,9 +277,11 @@ impl Revocation {
                 bytes.put_slice(&stored.file.to_bytes());
                 put_date(bytes, stored.created_at);
             }
-            Revoked::Purged { before } => {
+            Revoked::Purged(horizon) => {
                 bytes.put_u8(22);
-                put_date(bytes, *before);
+                bytes.put_u16(horizon.vnode.0);
+                put_varint(bytes, horizon.epoch.0);
+                put_date(bytes, horizon.before);
             }
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
@@ -334,7 +334,11 @@ impl Revocation {
                 epoch: Epoch(reader.varint()?),
                 number: reader.varint()?,
             },
-            22 => Revoked::Purged { before: reader.date()? },
+            22 => Revoked::Purged(Horizon {
+                vnode: VnodeId(reader.u16()?),
+                epoch: Epoch(reader.varint()?),
+                before: reader.date()?,
+            }),
             23 => Revoked::File(StoredFile {
                 conversation: reader.conversation()?,
                 file: FileId::from_bytes(reader.array()?),

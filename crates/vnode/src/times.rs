@@ -23,6 +23,8 @@ pub struct Times {
     pub set_back_at: Timestamp,
     /// Time by which records of revocations are forgotten.
     pub settled: SettledTime,
+    /// The time without a jump of the clock that may be a mistake. It is `now` if there was none.
+    pub expected: Timestamp,
 }
 
 impl Times {

@@ -60,6 +60,7 @@ impl Clocks {
             started_at: dated(self.started.max(claimed_at)),
             set_back_at: dated(self.set_back),
             settled: self.settled(),
+            expected: self.settled_clock.doubt().map_or(self.now, |_| self.settled_clock.expected()),
         }
     }
 }

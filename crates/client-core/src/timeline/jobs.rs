@@ -50,7 +50,7 @@ pub(crate) struct Timeline {
     /// `true` after a page that went before the waiting arrivals. The next one has to wait for a fold, because an application
     /// that asks without a pause would otherwise stop the sync.
     is_fold_next: bool,
-    /// `false` if the table records no stubs from a time at which the clocks disagreed.
+    /// `true` after a start, and after a disagreement between the clocks, until their stubs are due to be fetched again.
     may_have_withheld: bool,
     pub(super) fetch_at: Option<Monotonic>,
     pub(super) expire_at: Option<Monotonic>,

@@ -137,7 +137,9 @@ impl Transaction<'_> {
         let seq = stub.entry.seq;
         let is_known = arrived.occupant.is_some() || arrived.named.seq(self.head.base) == Some(seq);
         let is_deleted_edit = arrived.named.removed_at.is_some() && stub.entry.body.attributes().quiet;
-        if !is_known || !arrived.named.is_readable {
+        // The clock may have jumped since the login. Such a stub is noted only once, because it may be a true one.
+        let is_early = !is_known && stub.expires_at.is_some_and(|at| at > self.now);
+        if is_early || self.is_clock_disputed && !(is_known && arrived.named.is_readable) {
             self.note_stub(arrived.name.conversation, seq);
         }
         if is_known || is_deleted_edit {

@@ -4,10 +4,10 @@ use iris_types::limits::TIMELINE_BATCH_ROWS;
 use iris_types::{ConversationId, Seq};
 
 use super::fields::{decode, record};
-use super::keys::{self, WITHHELD};
+use super::keys::{self, STUB, WITHHELD};
 use super::table::Transaction;
 
-/// The oldest stub of a conversation that has arrived while the clocks disagreed.
+/// The oldest stub of a conversation that has arrived before its end, or while the clocks disagreed.
 struct Withheld {
     conversation: ConversationId,
     seq: Seq,
@@ -16,10 +16,10 @@ struct Withheld {
 record!(Withheld { conversation, seq });
 
 impl Transaction<'_> {
-    /// Records a stub if a wrong clock may be its reason.
+    /// Records a stub whose reason may be a wrong clock.
     pub(super) fn note_stub(&mut self, conversation: ConversationId, seq: Seq) {
         let key = keys::withheld(conversation);
-        if self.is_clock_disputed && self.get::<Withheld>(key.clone()).is_none_or(|known| seq < known.seq) {
+        if self.get::<Withheld>(key.clone()).is_none_or(|known| seq < known.seq) {
             self.put(key, &Withheld { conversation, seq });
         }
     }
@@ -31,6 +31,8 @@ impl Transaction<'_> {
         for row in &rows {
             self.delete(row.key.clone());
             if let Some(Withheld { conversation, seq }) = decode(&row.value)
+                // A deletion that explains a stub has removed its row.
+                && !self.messages(STUB, conversation, seq.0..u64::MAX, 1, false).0.is_empty()
                 && let Some(chat) = self.change_chat(conversation)
             {
                 chat.ranges.retain(|range| range.first < seq.0);

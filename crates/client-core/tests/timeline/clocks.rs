@@ -23,6 +23,19 @@ fn shown(world: &mut World, at: usize) -> Vec<String> {
 
 #[test]
 fn messages_that_a_wrong_clock_has_withheld_are_fetched_once_it_is_right() {
+    check_withheld(YEAR_MS, Body::to_stub);
+}
+
+#[test]
+fn stub_from_before_its_end_is_fetched_again_although_no_login_has_shown_a_wrong_clock() {
+    check_withheld(0, |body| {
+        let mut attributes = body.attributes().clone();
+        attributes.expires_at = Some(Timestamp(1 << 46));
+        body.to_stub().with_attributes(attributes)
+    });
+}
+
+fn check_withheld(error_ms: i64, to_stub: fn(&Body) -> Body) {
     let mut world = world_with_timelines(&["alice", "bob"]);
     write(&mut world, ALICE, &to("bob"), "one");
     world.calm();
@@ -31,13 +44,13 @@ fn messages_that_a_wrong_clock_has_withheld_are_fetched_once_it_is_right() {
     write(&mut world, ALICE, &to("bob"), "three");
     let conversation = direct();
     let body = world.server.history[&conversation][1].body.clone();
-    move_server_clock(&mut world, YEAR_MS);
-    world.server.replace(conversation, Seq(2), Body::to_stub);
+    move_server_clock(&mut world, error_ms);
+    world.server.replace(conversation, Seq(2), to_stub);
     world.restart(BOB);
     world.calm();
     assert_eq!(shown(&mut world, BOB), ["one", "Removed", "three"]);
 
-    move_server_clock(&mut world, -YEAR_MS);
+    move_server_clock(&mut world, -error_ms);
     world.server.replace(conversation, Seq(2), |_| body.clone());
     world.restart(BOB);
     world.calm();

@@ -45,6 +45,9 @@ pub(crate) struct Restore {
     /// Rejoin although users who have moved to this region after its backup lose their accounts
     #[arg(long, conflicts_with = "recovery_copy")]
     pub(crate) accept_loss: bool,
+    /// Bring back the messages that a retention has purged since the backup, because that was a mistake
+    #[arg(long, conflicts_with_all = ["database", "recovery_copy", "rejoin"])]
+    pub(crate) bring_back_purged: bool,
     /// Greatest generation that a server has had, if neither the backup nor the files beside it know that. Each start logs
     /// its generation
     #[arg(long, value_name = "NUMBER", default_value_t = 0, hide_default_value = true)]
@@ -148,7 +151,15 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
         unreadable,
         lost,
         lost_parts,
-    } = restore_files(config, from, arguments.at.as_deref(), arguments.rehearsal, used, warn)?;
+    } = restore_files(
+        config,
+        from,
+        arguments.at.as_deref(),
+        arguments.rehearsal,
+        !arguments.bring_back_purged,
+        used,
+        warn,
+    )?;
     print_line!(
         "restored the backup {name} to {}: {files} files, generation {generation}\n\
          Revocations that are recorded beside the backups stay in force: {revocations}.\n\

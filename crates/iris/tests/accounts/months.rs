@@ -100,8 +100,24 @@ fn sessions_outlast_a_kill_a_new_certificate_and_an_upgrade_and_end_after_90_unu
 
     // The days are counted from the last use, not from the sign-in.
     start_on_day(&mut server, 91);
+    assert_eq!(renew(&server, &away_91), refused("unavailable"), "the clock may be wrong");
+    command(&server, &["admin", "clock", "--confirm", "--yes"]);
     assert_eq!(renew(&server, &away_91), refused("no_session"));
     check_signed_in(&server, &regular);
     let body = json!({"user": "away-91", "device": "phone", "password": PASSWORD});
     check_signed_in(&server, &post(&server, "sign-in/password", "", &body).unwrap());
+}
+
+#[test]
+fn session_outlasts_a_clock_that_is_wrong_by_months_in_either_direction() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[]);
+    server.renew_certificate(400);
+    start_on_day(&mut server, 100);
+    let session = join(&server, "anna");
+    for (day, refusal) in [(0, None), (200, Some("unavailable")), (100, None)] {
+        assert_eq!(server.stop(), Some(0));
+        start_on_day(&mut server, day);
+        assert_eq!(renew(&server, &session).err().as_deref(), refusal, "day {day}");
+    }
 }

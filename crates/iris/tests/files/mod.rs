@@ -189,11 +189,8 @@ fn files_without_a_message_are_deleted() {
     let clock: Vec<String> =
         wrong_clock("+3d").iter().map(|(name, value)| format!("{name}={value}")).collect();
     let prefix: Vec<&str> = ["env"].into_iter().chain(clock.iter().map(String::as_str)).collect();
-    let mut later = server.under(&prefix).started();
+    let later = server.under(&prefix).started();
     crate::backup::done(&later, &["admin", "clock", "--confirm", "--yes"]);
-    // A start collects at once.
-    later.kill();
-    later.restart();
     wait_until_left(&stored, [true, false, false]);
 }
 

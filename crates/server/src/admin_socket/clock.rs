@@ -18,12 +18,14 @@ const OUTDATED: &str = "the clock no longer shows the time that you have confirm
 pub(super) async fn act(health: &Health, engine: Engine, request: ClockRequest) -> Result<String> {
     let clock = Arc::clone(health.status.clock.get().context("this node has no core")?);
     let cores = health.cores.clone();
+    let status = Arc::clone(&health.status);
     let work = move || match request {
         ClockRequest::Show => Ok(serde_json::to_string(&clock.report(&engine)?)?),
         ClockRequest::RetentionCountdown => Ok(clock.retention_countdown(&engine)?.unwrap_or_default()),
         ClockRequest::Confirm { wall_ms } => {
             ensure!(wall().0.abs_diff(wall_ms) <= CLOCK_STORE_MS, Unchanged(OUTDATED.to_owned()));
             clock.confirm(&engine, &cores)?;
+            status.files.removed.notify_one();
             Ok("the clock is confirmed, and the server deletes by it".to_owned())
         }
     };

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use iris_server_files::random;
 use iris_store::key_ring::{KeyRing, MasterKeys};
 use iris_store_local::BackupFile;
-use iris_worker::{Cell, Generation, Revocation};
+use iris_worker::{Cell, Generation, Revocation, Revoked};
 
 use super::database::items_file;
 use super::directory::BackupDirectory;
@@ -39,6 +39,8 @@ pub(super) struct Chosen {
     lineage: Lineage,
     /// The last beat of the last of those lines.
     end: Option<Beat>,
+    /// `false` if the operator wants back what a retention has purged since the backup.
+    pub(super) repeats_purges: bool,
     ring: KeyRing,
     master: MasterKeys,
 }
@@ -93,6 +95,7 @@ impl Chosen {
             end,
             ring: open.ring,
             master,
+            repeats_purges: true,
         })
     }
 
@@ -109,7 +112,11 @@ impl Chosen {
             Some(end) if directory != self.directory => lineage_in(directory, end),
             _ => self.lineage.clone(),
         };
-        Since::of(directory).missing(&contained, &lineage, &self.ring, &self.master)
+        let mut found = Since::of(directory).missing(&contained, &lineage, &self.ring, &self.master);
+        found
+            .revocations
+            .retain(|record| self.repeats_purges || !matches!(record.revoked, Revoked::Purged(_)));
+        found
     }
 
     /// Fills the file store of the server `config`, and returns the parts that are lost. A rehearsal leaves a store alone that

@@ -1,7 +1,9 @@
 //! Gathers the deletions of messages on their way to the backup directories. Users make them at any rate, so they have a queue of
 //! their own, and under load many share one write.
 
-use iris_server_limits::{DELETION_WRITES_BURST, DELETION_WRITES_PER_MINUTE, DELETIONS_WAITING_MAX};
+use iris_server_limits::{
+    DELETION_WRITES_BURST, DELETION_WRITES_PER_MINUTE, DELETIONS_WAITING_MAX, RESTORED_DELETIONS_MAX,
+};
 use iris_types::Monotonic;
 use iris_worker::{Rate, Revocation, Revoked, TokenBucket};
 
@@ -11,13 +13,15 @@ const WRITES: Rate = Rate { per_minute: DELETION_WRITES_PER_MINUTE, burst: DELET
 pub(super) struct DeletionQueue {
     waiting: Vec<Revocation>,
     writes: TokenBucket,
-    /// `true` if a record of any kind was dropped, and no backup has been requested since.
-    pub(super) has_dropped: bool,
+    /// Number of deletions since the start.
+    count: usize,
+    /// `true` if a record of any kind was dropped, or a restore could soon repeat no more, and no backup has been requested since.
+    pub(super) needs_backup: bool,
 }
 
 /// Returns `true` if the record is one of those that never take the room of a revocation.
 pub(super) const fn is_deletion(record: &Revocation) -> bool {
-    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_))
+    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_) | Revoked::Purged(_))
 }
 
 impl DeletionQueue {
@@ -26,8 +30,10 @@ impl DeletionQueue {
         if self.waiting.len() < DELETIONS_WAITING_MAX {
             self.waiting.push(deletion);
         } else {
-            self.has_dropped = true;
+            self.needs_backup = true;
         }
+        self.count += 1;
+        self.needs_backup |= self.count.is_multiple_of(RESTORED_DELETIONS_MAX / 2);
         self.waiting.len() == 1
     }
 
@@ -72,9 +78,9 @@ pub(super) mod tests {
         assert!(writes.len() as u32 <= DELETION_WRITES_BURST + DELETION_WRITES_PER_MINUTE);
         assert_eq!(writes.iter().sum::<usize>(), 60_000);
         for _ in 0..=DELETIONS_WAITING_MAX {
-            assert!(!queue.has_dropped);
+            assert!(!queue.needs_backup);
             queue.push(deletion());
         }
-        assert!(queue.has_dropped);
+        assert!(queue.needs_backup);
     }
 }

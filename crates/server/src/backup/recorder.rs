@@ -170,18 +170,18 @@ impl Dispatcher {
     /// Requests a backup if records were dropped, because a restore of that backup does not need them.
     fn make_up_for_drops(&self) {
         let Some(Outlet { status, .. }) = self.status.get() else { return }; // The server is starting.
-        let mut has_dropped = std::mem::take(&mut lock(&self.deletions).has_dropped);
+        let mut needs_backup = std::mem::take(&mut lock(&self.deletions).needs_backup);
         for writer in self.writers.values() {
-            has_dropped |= writer.take_need_for_backup();
+            needs_backup |= writer.take_need_for_backup();
         }
         let requests = &status.backup_requests;
-        if has_dropped && status.backups().is_none() {
+        if needs_backup && status.backups().is_none() {
             tracing::error!(
-                "too many revocations or deletions have waited, so a restore would undo some: make a new backup"
+                "there were too many revocations or deletions, so a restore could undo some: make a new backup"
             );
-        } else if has_dropped && (requests.is_pending() || !requests.request(wall())) {
+        } else if needs_backup && (requests.is_pending() || !requests.request(wall())) {
             // A backup that has begun may lack them, so a later round asks again.
-            lock(&self.deletions).has_dropped = true;
+            lock(&self.deletions).needs_backup = true;
         }
     }
 
@@ -192,7 +192,7 @@ impl Dispatcher {
             writer.add(new);
         }
         if append(&mut self.recent, new) {
-            lock(&self.deletions).has_dropped = true;
+            lock(&self.deletions).needs_backup = true;
         }
         // A directory that cannot be written may have left the list.
         if self.recent.is_empty() && self.writers.values().all(|writer| writer.problem().is_none()) {
@@ -269,7 +269,7 @@ fn take_record(orders: &SyncSender<Order>, deletions: &Mutex<DeletionQueue>, rec
         }
     } else if orders.try_send(Order::Record(record)).is_err() {
         tracing::error!("a revocation is not recorded, because {NO_LIST}: make a new backup");
-        lock(deletions).has_dropped = true;
+        lock(deletions).needs_backup = true;
     }
 }
 

@@ -166,11 +166,13 @@ pub fn restore_files(
     path: &Path,
     at: Option<&str>,
     is_rehearsal: bool,
+    repeats_purges: bool,
     used: Generation,
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<RestoredFiles> {
     ensure!(!config.storage.is_absent(), config::OF_AN_EDGE);
-    let backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage, is_rehearsal)?;
+    let mut backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage, is_rehearsal)?;
+    backup.repeats_purges = repeats_purges;
     if let Some(postgres) = &config.storage.postgres {
         return database::restore::restore(config, postgres, &backup, used, on_unreserved);
     }

@@ -16,12 +16,12 @@ use iris_admin::management::{finish_erasure, list};
 use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
 use iris_server_files::{date, wall};
 use iris_server_limits::{
-    BACKUP_DIRECTORIES_MAX, CLOCK_JUMP_MS, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX,
+    BACKUP_DIRECTORIES_MAX, RESTORED_DELETIONS_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX,
 };
 use iris_store::{Change, Compared, Engine};
-use iris_types::{Timestamp, UserId};
+use iris_types::UserId;
 use iris_worker::account::AccountRefusal;
-use iris_worker::{AdminAnswer, Revocation, Revoked};
+use iris_worker::{AdminAnswer, Generation, Horizon, Revocation, Revoked, StoredClock};
 use tokio::sync::oneshot;
 
 use super::retention;
@@ -79,16 +79,12 @@ pub(super) fn record_in(engine: &Engine, data: Option<&Path>, directory: &Path) 
 /// Stores revocations made after the restored backup in new registers, so that the next start applies them again.
 /// Revocations stored earlier are kept. No core may run.
 pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
-    retention::store(engine, records)?;
-    let mut removals = Vec::from_iter(latest_horizon(records, wall()).cloned());
-    let mut revocations = Vec::new();
-    for record in records {
-        match record.revoked {
-            Revoked::Message(_) | Revoked::File(_) => removals.push(record.clone()),
-            Revoked::Purged { .. } | Revoked::Retention { .. } => {}
-            _ => revocations.push(record.clone()),
-        }
-    }
+    let served = StoredClock::read(engine)?.map(|(stored, _)| stored.generation).unwrap_or_default();
+    let needed = records.iter().filter(|record| !is_superseded(record, served)).cloned();
+    let (revocations, removals): (Vec<_>, Vec<_>) =
+        needed.partition(|record| record.revoked.is_known_to_0_3());
+    describe(&removals);
+    retention::store(engine, &removals)?;
     iris_worker::store_restored(engine, &removals)?;
     let first = engine.registers.scan(REVOCATIONS_TO_REPEAT)?.len();
     for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
@@ -98,22 +94,36 @@ pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the record of the latest horizon. It leaves out those that are dated after `now`: one of the two clocks is wrong,
-/// and a restore is the only way back from a purge by a wrong one.
-fn latest_horizon(records: &[Revocation], now: Timestamp) -> Option<&Revocation> {
-    let horizons = records.iter().filter_map(|record| match record.revoked {
-        Revoked::Purged { before } => Some((before, record)),
+/// Returns `true` for a record about the retention from before the generation `served`. The restore that began that generation
+/// has dealt with it, and it must not meet the settings and messages that came later.
+const fn is_superseded(record: &Revocation, served: Generation) -> bool {
+    match record.revoked {
+        Revoked::Retention { epoch, .. } | Revoked::Purged(Horizon { epoch, .. }) => {
+            epoch.generation() < served.0
+        }
+        _ => false,
+    }
+}
+
+/// Tells the operator which messages of the backup go again, and if some deletions are not repeated.
+fn describe(removals: &[Revocation]) {
+    let horizons = removals.iter().filter_map(|record| match record.revoked {
+        Revoked::Purged(horizon) if record.at <= wall() => Some(horizon.before),
         _ => None,
     });
-    let (past, future): (Vec<_>, Vec<_>) =
-        horizons.partition(|(_, record)| record.at.millis_since(now) <= CLOCK_JUMP_MS);
-    if let Some(at) = future.iter().map(|(_, record)| record.at).max() {
+    if let Some(before) = horizons.max() {
         tracing::warn!(
-            "a purge by the retention is not repeated, because its date has not come: {}",
-            date(at)
+            "a retention had purged messages from before {}, and they are deleted again\n  if that was a mistake, restore a backup \
+             with --bring-back-purged",
+            date(before)
         );
     }
-    past.into_iter().max_by_key(|(before, _)| *before).map(|(_, record)| record)
+    let excess = removals.len().saturating_sub(RESTORED_DELETIONS_MAX);
+    if excess > 0 {
+        tracing::warn!(
+            "too many deletions are recorded, so up to {excess} of the oldest are not repeated: prefer a newer backup"
+        );
+    }
 }
 
 /// Returns `true` if a restore has stored revocations that the server still has to apply again.
@@ -219,16 +229,23 @@ fn set(engine: &Engine, change: Change) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use iris_types::{Epoch, VnodeId};
+
     use super::*;
 
     #[test]
-    fn purge_by_a_clock_that_was_ahead_is_not_repeated() {
-        let day = |day: u64| Timestamp(day * 86_400_000);
-        let records = [90, 99, 465, 96].map(|at| Revocation {
-            user: iris_types::hook::notice_author(),
-            at: day(at),
-            revoked: Revoked::Purged { before: day(at - 30) },
-        });
-        assert_eq!(latest_horizon(&records, day(100)), records.get(1));
+    fn retention_and_horizon_of_an_earlier_generation_are_not_repeated_but_its_deletions_are() {
+        let deletion = crate::backup::deletion_queue::tests::deletion();
+        let epoch = Epoch(1 << Epoch::COUNT_BITS);
+        let horizon = Horizon { vnode: VnodeId(0), epoch, before: deletion.at };
+        let records = [
+            Revoked::Retention { days: None, epoch, number: 0 },
+            Revoked::Purged(horizon),
+            deletion.revoked.clone(),
+        ]
+        .map(|revoked| Revocation { revoked, ..deletion.clone() });
+        for (served, expected) in [(0, [false; 3]), (1, [false; 3]), (2, [true, true, false])] {
+            assert_eq!(records.each_ref().map(|record| is_superseded(record, Generation(served))), expected);
+        }
     }
 }

@@ -85,12 +85,26 @@ pub(crate) fn with_core<T>(
     storage: &Storage,
     work: impl FnOnce(&Core) -> Result<T>,
 ) -> Result<T> {
+    runtime()?.block_on(finish_restore(&with_one_worker(config, storage)?, storage))?;
+    with_core_as_stored(config, storage, work)
+}
+
+fn with_one_worker(config: &Config, storage: &Storage) -> Result<Config> {
     let cell = Cell::read(&storage.engine())?.context("no server has run with these data yet")?;
     let mut single = config.clone();
     single.worker.workers = 1;
     single.worker.vnodes = cell.vnodes.get();
+    Ok(single)
+}
+
+/// Does the same as [`with_core`], but leaves the revocations of a restore to the first start.
+fn with_core_as_stored<T>(
+    config: &Config,
+    storage: &Storage,
+    work: impl FnOnce(&Core) -> Result<T>,
+) -> Result<T> {
+    let single = with_one_worker(config, storage)?;
     let runtime = runtime()?;
-    runtime.block_on(finish_restore(&single, storage))?;
     let core = runtime.block_on(OfflineCore::start(&single, storage, None))?;
     let result = work(&core.parts.first);
     // On a full disk the flush cannot end. The log has all changes then.
@@ -125,13 +139,9 @@ pub fn restored_retention(config: &Config) -> Result<Retention> {
     if let Some(postgres) = &mut config.storage.postgres {
         postgres.lease = iris_store_postgres::Lease::Exclusive;
     }
-    // As in `flush`, so that the logs are not needed afterwards either.
-    config.worker.workers = 1;
     let storage = Storage::open(&config.storage)?;
-    let found = runtime()?.block_on(async {
-        let core = OfflineCore::start(&config, &storage, None).await?;
-        let found = retention::resulting(&storage.engine(), &CoreOperator(&core.parts.first)).await;
-        core.drain().await.and(found)
+    let found = with_core_as_stored(&config, &storage, |core| {
+        runtime()?.block_on(retention::resulting(&storage.engine(), &CoreOperator(core)))
     });
     storage.close();
     found

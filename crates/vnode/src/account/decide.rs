@@ -15,8 +15,7 @@ mod sign_on;
 
 use iris_server_limits::{
     DEVICE_CODE_MS, ERASURE_DELAY_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS,
-    SESSION_IDLE_MS_MAX, SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
-    TOKEN_AHEAD_MS_MAX,
+    SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
 };
 use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::request::TokenInfo;
@@ -25,7 +24,7 @@ use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use super::call::{AccountAnswer, AccountCall, NewSession};
 use super::refusal::AccountRefusal;
 use super::state::{Account, Credential, DisplayName, Link, LinkMaker, SecretHash, Session};
-use super::withdraw::{Changes, account_event, end_sessions};
+use super::withdraw::{Changes, account_event, check_use, end_sessions};
 use crate::revocation::{Revocation, Revoked};
 use crate::{ChunkNumber, Times, UserState, attach, revoke_tokens};
 
@@ -363,7 +362,8 @@ impl Deciding<'_> {
     }
 
     fn renew(&mut self, secret: SecretHash, device: Option<&DeviceId>) -> Decided<AccountAnswer> {
-        let now = self.now;
+        // A use that is dated too early would end the session.
+        let now = self.now.max(self.situation.times.expected);
         let Some(session) = self.session(secret) else {
             device.map_or(Ok(()), |device| self.state.check_device(device)).map_err(Refusal::new)?;
             return Err(AccountRefusal::NoSession);
@@ -425,9 +425,10 @@ impl Deciding<'_> {
                 is_bound: true,
             })
         };
-        if is_revoked(Timestamp(u64::MAX)) || now.millis_since(session.used_at) > SESSION_IDLE_MS_MAX {
+        if is_revoked(Timestamp(u64::MAX)) {
             return Err(AccountRefusal::NoSession);
         }
+        check_use(session, self.situation.times)?;
         if is_revoked(at) {
             // All tokens were revoked a moment ago, together with those that are dated slightly ahead.
             return Err(Refusal::after(ErrorCode::Busy, 2 * TOKEN_AHEAD_MS_MAX as u32).into());

@@ -1,12 +1,13 @@
 //! Ends sessions, and collects the events and revocations of a change.
 
-use iris_server_limits::{SESSION_TOKEN_S, TOKEN_AHEAD_MS_MAX};
-use iris_types::{Timestamp, UserId};
+use iris_server_limits::{SESSION_IDLE_MS_MAX, SESSION_TOKEN_S, TOKEN_AHEAD_MS_MAX};
+use iris_types::{ErrorCode, Refusal, Timestamp, UserId};
 
+use super::refusal::AccountRefusal;
 use super::state::Session;
 use crate::events::Event;
 use crate::revocation::{Revocation, Revoked};
-use crate::{ChunkNumber, UserState, revoke_tokens};
+use crate::{ChunkNumber, Times, UserState, revoke_tokens};
 
 /// Changes of a user that have to be committed in one chunk.
 #[derive(Debug, Default)]
@@ -14,6 +15,19 @@ pub struct Changes {
     pub events: Vec<Event>,
     /// Rights that the events withdraw. They are reported after the commit, so that a restore cannot give them back.
     pub revocations: Vec<Revocation>,
+}
+
+/// Refuses a session that has not been used for too long. If only a doubtful clock says so, the refusal is temporary, because
+/// a client forgets a session that has ended.
+pub(super) fn check_use(session: &Session, times: Times) -> Result<(), AccountRefusal> {
+    let is_idle = |now: Timestamp| now.millis_since(session.used_at) > SESSION_IDLE_MS_MAX;
+    if is_idle(times.expected) {
+        Err(AccountRefusal::NoSession)
+    } else if is_idle(times.now) {
+        Err(Refusal::new(ErrorCode::Unavailable).into())
+    } else {
+        Ok(())
+    }
 }
 
 /// Ends the sessions that `ends` selects, and revokes their tokens. After the commit, the caller has to close the

@@ -42,6 +42,7 @@ pub(crate) fn times(now: u64) -> Times {
     let now = Timestamp(now);
     Times {
         now,
+        expected: now,
         started_at,
         set_back_at: started_at,
         settled: iris_vnode::settled::SettledClock::new(now).time(now),

@@ -1,10 +1,11 @@
-//! The register `clock`, which carries the settled time across restarts, and the ages of the stored data.
+//! The register `clock`, which carries the settled time across restarts, and the ages of the stored data. Earlier versions
+//! do not read it, so it is written in every format.
 //!
 //! Layout: generation · number of confirmations · [`SettledClock`].
 
 use iris_store::{Change, Compared, Engine, StoreError, Version};
 use iris_tables::{RunMeta, Table, Window};
-use iris_types::{Format, Timestamp};
+use iris_types::Timestamp;
 use iris_vnode::Malformed;
 use iris_vnode::codec::{Reader, put_varint};
 use iris_vnode::settled::SettledClock;
@@ -17,8 +18,8 @@ const KEY: &str = "clock";
 /// The value of the register. The cores of a cluster overwrite each other's, because any of them is a safe start.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredClock {
-    /// Generation of the data when it was written. Another one means a restore since.
-    generation: Generation,
+    /// Generation in which the data were last served. Another one means a restore since.
+    pub generation: Generation,
     /// Number of times that an operator has confirmed the wall clock. A core that finds a greater one adopts the clock.
     pub confirmations: u64,
     pub clock: SettledClock,
@@ -32,9 +33,6 @@ pub struct OldRows {
 }
 
 impl StoredClock {
-    /// The first format with this register.
-    pub const FORMAT: Format = Format(3);
-
     /// Returns the clock with which a core starts while the wall clock shows `wall`. Without the register, the last day on
     /// which the data were written counts as settled.
     ///
@@ -46,7 +44,10 @@ impl StoredClock {
             // The start of the workers reports a damaged directory, with advice.
             let all = runs(engine).unwrap_or_default();
             let days = all.iter().filter(|run| matches!(run.table, Table::Inbox | Table::Messages));
-            let written = days.map(|run| run.window.start()).fold(cell.created, Timestamp::max);
+            let written = days
+                .map(|run| run.window.start())
+                .filter(|day| *day <= wall)
+                .fold(cell.created, Timestamp::max);
             let mut clock = SettledClock::new(written.min(wall));
             clock.resume_old_data(wall);
             return Ok(Self { generation, confirmations: 0, clock });

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use iris_server_limits::REVOCATIONS_PER_REGISTER_MAX;
 use iris_store::{Change, Compared, Engine, StoreError};
-use iris_vnode::restored::{AuthorName, RestoredRemovals};
+use iris_vnode::restored::{AuthorName, RestoredHorizon, RestoredRemovals};
 use iris_vnode::revocation::{Revocation, Revoked};
 
 const PREFIX: &str = "restored/removals/";
@@ -25,9 +25,11 @@ pub fn read_restored(engine: &Engine) -> Result<RestoredRemovals, StoreError> {
             .map_err(|error| StoreError::Corrupt { what: format!("register {key}: {error}") })?;
         for record in records {
             match record.revoked {
-                Revoked::Message(message) => messages.push((message, record.user)),
+                Revoked::Message(message) => messages.push((batches, message, record.user)),
                 Revoked::File(file) => files.push(file),
-                Revoked::Purged { before } => horizons.push((batches, before)),
+                Revoked::Purged(horizon) => {
+                    horizons.push(RestoredHorizon { batch: batches, at: record.at, horizon })
+                }
                 _ => return Err(StoreError::Corrupt { what: format!("register {key}: no removal") }),
             }
         }
@@ -36,7 +38,7 @@ pub fn read_restored(engine: &Engine) -> Result<RestoredRemovals, StoreError> {
     Ok(RestoredRemovals::new(batches, messages, files, horizons))
 }
 
-/// Adds the horizons and the new deletions among `records`. No core may run.
+/// Adds the new horizons and deletions among `records`. No core may run.
 ///
 /// # Errors
 /// Any [`StoreError`].
@@ -51,7 +53,9 @@ pub fn store_restored(engine: &Engine, records: &[Revocation]) -> Result<(), Sto
                     && seen.insert((message, &record.user))
             }
             Revoked::File(file) => !known.has_file(file),
-            Revoked::Purged { .. } => true,
+            Revoked::Purged(horizon) => {
+                known.horizons(horizon.vnode).iter().all(|one| one.horizon != horizon)
+            }
             _ => false,
         };
         new.extend(is_new.then(|| record.clone()));

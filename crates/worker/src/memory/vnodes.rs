@@ -174,7 +174,7 @@ impl Vnodes {
     }
 
     pub(crate) fn insert(&mut self, mut hosted: Vnode) {
-        hosted.purge_rows.restored = Arc::clone(&self.restored);
+        hosted.purge_rows.set_restored(hosted.id, &self.restored);
         if let Some(slot) = self.by_id.get_mut(usize::from(hosted.id.0)) {
             let Checkpoint { position, log_bytes, .. } = hosted.checkpoint;
             self.checkpoints.insert((log_bytes, position, hosted.id));

@@ -5,12 +5,14 @@ use iris_types::{ConversationId, Timestamp, UserId, VnodeId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::account::Setting;
 use iris_vnode::removal::RemovalTarget;
+use iris_vnode::restored::Horizon;
 use iris_vnode::revocation::{Revocation, Revoked};
+use iris_vnode::settled::SettledTime;
 
 use crate::answers::after_commit;
-use crate::calls::cell::without_generation;
 use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
+use crate::output::Output;
 use crate::tasks::Effect;
 
 /// Reports the messages that a deletion by `sender` in the open chunk removes.
@@ -27,10 +29,17 @@ pub(crate) fn report_deletions(
     }
 }
 
-/// Reports that the retention has purged a vnode's messages from `before` this time. One report stands for all vnodes.
-pub(crate) fn report_horizon(cx: &mut Context, before: Timestamp) {
-    if cx.removal.reported_horizon.replace(before) != Some(before) {
-        report(cx, notice_author(), Revoked::Purged { before }, ChunkNumber::default());
+/// Reports that the retention has purged the messages of `vnode` from `before` this time, when it was `now`.
+pub(crate) fn report_horizon(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    before: Timestamp,
+    now: SettledTime,
+) {
+    if let Some(hosted) = vnodes.get(vnode) {
+        let revoked = Revoked::Purged(Horizon { vnode, epoch: hosted.epoch, before });
+        cx.push_output(Output::Revoked(Revocation { user: notice_author(), at: now.get(), revoked }));
     }
 }
 
@@ -59,9 +68,8 @@ pub(crate) fn report_found_retention(
 ) {
     let Some(epoch) = vnodes.get(vnode).map(|hosted| hosted.epoch) else { return }; // The next owner reports it.
     let days = settings.iter().find_map(Setting::retention).flatten();
-    let is_restored = without_generation(epoch) != epoch;
     let is_reported = cx.removal.reported_retention.is_some_and(|(reported, _)| reported == epoch);
-    if !is_reported && (days.is_some() || is_restored) {
+    if !is_reported {
         report_retention(vnodes, cx, vnode, days, ChunkNumber::default());
     }
 }

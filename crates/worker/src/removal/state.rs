@@ -1,6 +1,6 @@
 //! State of the removal of messages.
 
-use iris_types::{Epoch, Monotonic, Timestamp};
+use iris_types::{Epoch, Monotonic};
 use iris_vnode::settled::SettledTime;
 
 /// State of the removal of messages that all vnodes share.
@@ -12,7 +12,6 @@ pub(crate) struct RemovalState {
     pub(crate) settled_day: SettledTime,
     /// Epoch and number of the last report of the retention.
     pub(super) reported_retention: Option<(Epoch, u64)>,
-    pub(super) reported_horizon: Option<Timestamp>,
     /// `true` if the worker should check soon for vnodes whose purge is due.
     pub(crate) is_check_wanted: bool,
 }

@@ -32,6 +32,9 @@ pub(crate) fn run_admin(
     let Some((vnode, sessions, state)) = loaded else {
         return cx.defect("an admin command for a user who is not loaded");
     };
+    if let Some(devices) = &mut state.devices {
+        devices.forget_revoked(times.settled);
+    }
     let (user, event, revoked) = match command {
         AdminCommand::RevokeUser { user } => {
             let event = revoke_tokens::revoke_user(state, &user, times, chunk);

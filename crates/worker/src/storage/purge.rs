@@ -16,7 +16,7 @@ use iris_server_limits::{
 };
 use iris_store::{RunInfo, StoreError};
 use iris_tables::{Table, Window};
-use iris_types::{Monotonic, Position, RunName, VnodeId};
+use iris_types::{Monotonic, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::Event;
 use iris_vnode::purge::{FinalCutoff, PurgePlan};
 use iris_vnode::removal::Redaction;
@@ -159,7 +159,8 @@ impl Purges {
         // A vnode may have been released meanwhile.
         for hosted in due.into_iter().filter_map(|vnode| vnodes.get(vnode)) {
             let rows = &hosted.purge_rows;
-            let plan = if has_due_removals(hosted, cx) { rows.plan(cutoff) } else { rows.sweep() };
+            let mut plan = if has_due_removals(hosted, cx) { rows.plan(cutoff) } else { rows.sweep() };
+            plan.restored = plan.restored.filter(|_| has_due_restore(hosted, cx));
             let stored = stored.remove(&hosted.id).unwrap_or_default();
             let purge = Purge { plan, cutoff, flushed_at, stored, outdated: None };
             self.running.insert(hosted.id, purge);
@@ -181,7 +182,17 @@ fn has_due_removals(hosted: &Vnode, cx: &Context) -> bool {
     let rows = &hosted.purge_rows;
     rows.days_waited(Window::of(cx.clocks.now), final_cutoff(cx)) >= PURGE_DELAY_DAYS
         || rows.is_crowded()
-        || (rows.has_restored_bodies() && cx.format >= PurgeRow::RESTORED_FORMAT)
+        || has_due_restore(hosted, cx)
+}
+
+/// Returns `true` if a purge can take all bodies that a restore has brought back. It waits until the dates of their horizons have
+/// settled. One whose date has not even come stems from a wrong clock and is given up, unless the present clock is in doubt.
+fn has_due_restore(hosted: &Vnode, cx: &Context) -> bool {
+    let rows = &hosted.purge_rows;
+    let latest = if cx.clocks.settled_clock.doubt().is_some() { Timestamp(u64::MAX) } else { cx.clocks.now };
+    rows.has_restored_bodies()
+        && cx.format >= PurgeRow::RESTORED_FORMAT
+        && rows.horizon(cx.removal.settled_day.get()) == rows.horizon(latest)
 }
 
 impl Storage {
@@ -243,11 +254,10 @@ impl Storage {
             return cx.defect("the end of a purge that is not running");
         };
         let done = plan.done.into_iter().map(|row| Event::Purge { row, is_done: true });
-        let restored = plan.restored.filter(|_| cx.format >= PurgeRow::RESTORED_FORMAT);
         if let Some(PurgeRow::Retention { before }) = plan.retention {
-            report_horizon(cx, before.start());
+            report_horizon(vnodes, cx, vnode, before.start(), cutoff.now);
         }
-        let added = plan.retention.into_iter().chain(restored);
+        let added = plan.retention.into_iter().chain(plan.restored);
         for event in done.chain(added.map(|row| Event::Purge { row, is_done: false })) {
             cx.log.open_chunk(&cx.config.limits);
             commit(vnodes, cx, vnode, event, None);

@@ -4,7 +4,7 @@ use iris_store::memory::MemoryEngine;
 use iris_types::request::SendMessage;
 use iris_types::{Format, Policy, Target};
 use iris_worker::account::{AccountCall, DIRECTORY_HOME, Setting};
-use iris_worker::{AdminCommand, Revocation, Revoked, WorkerLimits, read_restored, store_restored};
+use iris_worker::{AdminCommand, Input, Revocation, Revoked, WorkerLimits, read_restored, store_restored};
 
 use crate::removals::{STUB, direct, name_of};
 use crate::stored_bytes::secret;
@@ -111,21 +111,67 @@ fn deletion_finds_its_message_at_another_seq_and_only_hides_it_in_the_format_of_
     assert_eq!(world.statistics(|all| all.purges), 0);
 }
 
-#[test]
-fn nothing_that_a_retention_has_purged_returns_without_the_retention() {
+/// Lets a retention of 30 days purge by a clock that is `error` ahead, and restores an earlier backup without the retention.
+/// The restoring machine's clock shows `restored_at`. Returns the world, and the right time.
+fn purged_and_restored(error: u64, restored_at: fn(u64) -> u64) -> (World, u64) {
     let mut world = World::new(1, small());
-    let old = secret("old");
-    world.send("a", "b", &old);
+    world.send("a", "b", &secret("old"));
     world.pass(40 * DAY);
     world.send("a", "b", "young");
     let backup = world.back_up();
+    let clock = world.workers[0].settled_clock().clone();
+    world.pass(DAY + error);
     world.set_retention(Some(30));
     world.pass_hours(6);
-    assert!(matches!(world.revoked[..], [Revocation { revoked: Revoked::Purged { .. }, .. }]));
+    world.tell(0, Input::Clock(clock));
+    let right = world.now - error;
+    world.now = restored_at(right);
     world.restore(backup);
-    assert_eq!(world.history_texts("b", &direct("a")), [STUB, "young"]);
+    (world, right)
+}
+
+#[test]
+fn nothing_that_a_retention_has_purged_returns_even_if_the_restoring_clock_is_behind() {
+    for restored_at in [|right| right, |right| right - 365 * DAY] {
+        let (mut world, right) = purged_and_restored(0, restored_at);
+        world.pass_hours(6);
+        world.now = right + DAY / 4;
+        assert_eq!(world.history_texts("b", &direct("a")), [STUB, "young"]);
+        world.pass_hours(80);
+        assert_eq!(world.history_texts("b", &direct("a")), [STUB, "young"]);
+        assert!(!world.store_contains(&secret("old")));
+    }
+}
+
+#[test]
+fn purge_by_a_wrong_clock_is_not_repeated_even_if_that_is_set_only_after_the_restore() {
+    for restored_at in [|right| right, |right| right + 365 * DAY] {
+        let (mut world, right) = purged_and_restored(365 * DAY, restored_at);
+        world.pass_hours(6);
+        world.now = right + DAY / 4;
+        world.pass_hours(6);
+        world.pass(400 * DAY);
+        world.pass_hours(6);
+        assert_eq!(world.history_texts("b", &direct("a")), [&secret("old"), "young"]);
+    }
+}
+
+#[test]
+fn horizon_of_one_vnode_takes_nothing_from_another() {
+    let mut world = World::new(1, small());
+    world.send("a", "b", "old");
+    world.pass(40 * DAY);
+    let backup = world.back_up();
+    world.set_retention(Some(30));
     world.pass_hours(6);
-    assert!(!world.store_contains(&old));
+    let home = world.count().of_direct(&user("a"), &user("b"));
+    world
+        .revoked
+        .retain(|record| matches!(record.revoked, Revoked::Purged(horizon) if horizon.vnode != home));
+    assert_eq!(world.revoked.len(), 15);
+    world.restore(backup);
+    world.pass_hours(6);
+    assert_eq!(world.history_texts("b", &direct("a")), ["old"]);
 }
 
 #[test]
@@ -147,7 +193,7 @@ fn retention_is_reported_at_each_change_and_start_in_an_order_that_needs_no_cloc
         _ => panic!("{record:?}"),
     };
     let (days, ranks): (Vec<_>, Vec<_>) = world.revoked.iter().map(parts).unzip();
-    assert_eq!(days, [Some(180), None, Some(30), Some(30)]);
+    assert_eq!(days, [None, Some(180), None, Some(30), Some(30)]);
     assert!(ranks.is_sorted_by(|earlier, later| earlier < later));
     assert_eq!(Revocation::decode_all(Revocation::encode_all(&world.revoked)).unwrap(), world.revoked);
 }

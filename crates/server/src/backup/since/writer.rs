@@ -91,7 +91,7 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::Message(_)
         | Revoked::File(_)
         | Revoked::Retention { .. }
-        | Revoked::Purged { .. } => return None,
+        | Revoked::Purged(_) => return None,
     };
     Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
 }
