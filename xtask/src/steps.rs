@@ -96,6 +96,7 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "moves between regions", from: Full, work: Fixed(soak::moves, SCENARIOS) },
             Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak, SCENARIOS) },
             Step { name: "plans of years", from: Full, work: Fixed(years::saved_plans, SCENARIOS) },
+            Step { name: "seeds of years", from: Full, work: Fixed(years::seeds, SCENARIOS) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly, SCENARIOS) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out, DEPLOYMENTS) },
             Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(deployments::fresh_debian, DEPLOYMENTS) },
