@@ -7,12 +7,10 @@ then written other commits on the same timeline.
 """
 
 import json
-import os
 import shutil
 import ssl
 import subprocess
 import sys
-import tempfile
 import time
 from contextlib import closing
 from dataclasses import dataclass
@@ -31,8 +29,12 @@ COPY_INTERVAL_SECONDS_MIN = 24 * 3600
 # GiB of write-ahead log that are kept for an absent standby. `iris setup` has the same bounds for a new database.
 KEPT_LOG_GIB_MIN = 1
 KEPT_LOG_GIB_MAX = 64
-# File beside the data directory with the reason for the last new copy.
+# Bytes that a new copy has to leave free, because etcd shares the disk.
+FREE_BYTES_MIN = 1 << 30
+# File beside the data directory that has the time of the last new copy.
 RECORD = "last-copy"
+# Directory beside it with links to the files of a standby for which a copy was requested.
+LINKED = "linked"
 # Beginning of the name of each directory beside it with data that a new copy has replaced.
 REPLACED = "replaced-"
 # File that exists while there are such data. The server reports it, and cannot look into the database's directory itself.
@@ -223,12 +225,13 @@ def gather_facts(member: Member, standby: LogEnd, leader: Json, others: list[str
         "WHERE state = 'streaming' AND flush_lsn <= sent_lsn AND NOT pg_is_in_recovery()",
     )
     [(needed_bytes,)] = member.query(leader, "SELECT sum(pg_database_size(oid))::int8 FROM pg_database")
+    [(log_bytes,)] = member.query(leader, "SELECT sum(size)::int8 FROM pg_ls_waldir()")
     record = member.data.with_name(RECORD)
     return Facts(
         standby=standby,
         primary=member.log_end(leader),
         followers=[parse_position(flushed) for name, flushed in senders if name in others],
-        needed_bytes=needed_bytes,
+        needed_bytes=needed_bytes + log_bytes + FREE_BYTES_MIN,
         available_bytes=shutil.disk_usage(member.data).free,
         seconds_since_copy=time.time() - record.stat().st_mtime if record.exists() else None,
     )
@@ -239,18 +242,31 @@ def acting_leader(cluster: Json) -> Json | None:
     return None if cluster.get("pause") else next((one for one in cluster["members"] if one["role"] == "leader"), None)
 
 
-def keep_data(data: Path) -> Path:
-    """Links all files of an idle standby into a new directory, where they outlast Patroni's deletion. Returns that directory."""
-    kept = Path(tempfile.mkdtemp(prefix=time.strftime(f"{REPLACED}%Y-%m-%d-"), dir=data.parent))
-    try:
-        # Patroni also empties the targets of symbolic links. If one is on another disk, this fails.
-        subprocess.check_call(["cp", "--archive", "--link", "--dereference", "--no-target-directory", data, kept])
-        (kept / "postmaster.pid").unlink(missing_ok=True)
-        subprocess.check_call(["sync", "--file-system", kept])
-    except subprocess.CalledProcessError:
-        shutil.rmtree(kept)
-        raise RefusedError("the standby gets no new copy, because its data cannot be kept aside") from None
-    return kept
+def link_data(data: Path) -> None:
+    """Links all files of an idle standby into another directory, where they outlast Patroni's deletion."""
+    linked = data.with_name(LINKED)
+    # Patroni also empties the targets of symbolic links. If one is on another disk, this fails.
+    if subprocess.call(["cp", "--archive", "--link", "--force", "--dereference", "--no-target-directory", data, linked]):
+        raise RefusedError("the standby gets no new copy, because its data cannot be kept aside")
+    subprocess.check_call(["sync", "--file-system", linked])
+
+
+def record_copy(data: Path) -> None:
+    """Gives the linked files to the operator once Patroni has deleted its own. Until then they are those of a running server."""
+    linked = data.with_name(LINKED)
+    control = linked / "global/pg_control"
+    if control.exists() and control.stat().st_nlink == 1:
+        data.with_name(RECORD).touch()
+        (linked / "postmaster.pid").unlink(missing_ok=True)
+        kept = linked.rename(data.with_name(time.strftime(f"{REPLACED}%Y-%m-%dT%H-%M-%S")))
+        print(f"the former data stay in {kept}")
+
+
+def remove_unused_links(data: Path) -> None:
+    """Removes the links to the files of a server that works again without a new copy."""
+    control = data.with_name(LINKED) / "global/pg_control"
+    if control.exists() and control.samefile(data / "global/pg_control"):
+        shutil.rmtree(data.with_name(LINKED))
 
 
 def update_reminder(data: Path) -> None:
@@ -271,21 +287,9 @@ def repair_standby(member: Member, own: Json, leader: Json, others: list[str]) -
     facts = gather_facts(member, end, leader, others)
     if obstacle := find_obstacle(facts):
         raise RefusedError(f"{reason}. It gets no new copy, because {obstacle}")
-    record = member.data.with_name(RECORD)
-    unfinished = record.with_suffix(".new")
-    with unfinished.open("w") as file:
-        print(reason, file=file, flush=True)
-        os.fsync(file)
-    kept = keep_data(member.data)
-    unfinished.replace(record)
-    try:
-        request_copy(member, leader)
-    except (RefusedError, ConnectionRefusedError):
-        # Patroni has not begun, so the data directory still has all files.
-        shutil.rmtree(kept)
-        record.unlink()
-        raise
-    print(f"{reason}. Patroni makes a new copy of {facts.needed_bytes >> 20} MiB, and the former data stay in {kept}")
+    link_data(member.data)
+    request_copy(member, leader)
+    print(f"{reason}. Patroni makes a new copy")
 
 
 def request_copy(member: Member, leader: Json) -> None:
@@ -304,6 +308,7 @@ def add_settings(member: Member) -> None:
 
 
 def repair(member: Member) -> None:
+    record_copy(member.data)
     update_reminder(member.data)
     cluster = json.loads(member.ask_patroni("GET", "/cluster"))
     members = {one["name"]: one for one in cluster["members"]}
@@ -312,6 +317,8 @@ def repair(member: Member) -> None:
     if leader is None or own is None:
         # An operator or Patroni is at work.
         return
+    if own is leader or own["state"] == "streaming":
+        remove_unused_links(member.data)
     if own is leader:
         add_settings(member)
     elif own["state"] in ("starting", "running", "in archive recovery"):

@@ -45,7 +45,7 @@ sql() { on "$1" "runuser -u postgres -- psql -h /var/lib/iris-database -XAtq -v 
 answers() { [[ $(sql "$1" "$2") == "$3" ]]; }
 has_followers() { answers "$1" "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'quorum'" "$2"; }
 has_logged() { on "$1" "journalctl --unit $2" | grep -c "$3"; }
-was_copied() { test -s "$1/machine/var/lib/iris-database/last-copy"; }
+was_copied() { [[ -e $1/machine/var/lib/iris-database/linked || -e $1/machine/var/lib/iris-database/last-copy ]]; }
 settings() { on 1 'iris-patronictl show-config'; }
 has_first_settings() { settings | diff - first-settings; }
 readiness() { on "$away" 'curl --silent http://127.0.0.1:7480/readyz'; }
