@@ -115,16 +115,20 @@ grep 'does not see /var/lib/iris/files' output
 on 1 "kill -KILL $(<1/machine/srv/move.pid)"
 fails wait $first
 share 3 files /var/lib/iris/files
+echo outdated >>3/machine/etc/iris/tokens.secret
+fails on 3 "$join" >output 2>&1
+cp {1,3}/machine/etc/iris/tokens.secret
 on 3 "$join"
-has_refused() { on 2 'journalctl --unit iris' | grep -c 'the data of this server are missing'; }
+has_refused() { on 2 'journalctl --unit iris' | grep -c 'are missing.*witness'; }
 eventually has_refused
 send
 
 step 'the last backup fails, and the single server goes on'
-chmod 500 shared/backups
+printf '[Service]\nExecStopPost=chmod 500 /var/backups/iris\n' | install -D -m 644 /dev/stdin 1/machine/etc/systemd/system/iris.service.d/test.conf
+on 1 'systemctl daemon-reload'
 fails on 1 "$move --yes" >first.log 2>&1
 grep 'the single server serves again' first.log
-chmod 700 shared/backups
+on 1 'rm /etc/systemd/system/iris.service.d/test.conf; systemctl daemon-reload; chmod 700 /var/backups/iris'
 send
 
 step 'the move'

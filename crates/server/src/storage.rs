@@ -134,7 +134,7 @@ impl Storage {
             None => {
                 let directory = config.directory()?;
                 check_restored(directory)?;
-                moved_mark::check(directory)?;
+                missing_data::check_not_moved(directory)?;
                 Self::Files(Files::open(config, directory)?)
             }
         })

@@ -62,9 +62,13 @@ fn move_resumes_and_never_lets_both_servers_start() {
     fs::create_dir(server.file("single.toml")).unwrap();
     set_up(&agreed, 1, "single.toml");
     check_refused("serve --config iris.toml", "have moved to a cluster");
+    assert_eq!(database.query("SELECT count(*) FROM iris.register WHERE key = 'database-backups'"), "1");
     fs::remove_dir(server.file("single.toml")).unwrap();
     set_up(&agreed, 0, "The server has moved");
     check_refused("backup --to backups --config single.toml", "have moved to a cluster");
+    // A snapshot of the disk lacks this file.
+    fs::remove_file(server.file("state/data/moved")).unwrap();
+    check_refused("serve --config single.toml", "have moved to a cluster");
     fs::remove_dir_all(server.file("state/data")).unwrap();
     check_refused("serve --config single.toml", "the data of this server are missing");
 

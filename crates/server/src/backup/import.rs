@@ -9,7 +9,7 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
-use iris_types::{BlockRef, RunName};
+use iris_types::{BlockRef, Format, RunName};
 use iris_worker::Cell;
 
 use super::export::Copied;
@@ -20,7 +20,7 @@ use crate::files::blocking::BlockingStore;
 use crate::files::copy::{AllParts, Present};
 use crate::line::{self, Line};
 use crate::storage::import_mark::{AWAITED, REGISTER, UNFINISHED, WHOLE, unfinished_origin};
-use crate::storage::{Storage, master_key, witness};
+use crate::storage::{Storage, master_key, moved_mark, witness};
 
 /// Greatest number of registers that an import writes with one compare-and-set.
 const REGISTERS_PER_CHANGE: usize = 32;
@@ -33,7 +33,7 @@ pub(crate) enum Purpose<'a> {
     /// The other server may go on, as after a test. So the copy is a new line.
     Import,
     /// The copy takes the other server's place, with its line and all that it owns. `retire` is called when the copy is complete
-    /// and neither server can start, and has to keep the other one from ever starting again.
+    /// and neither server can start, and has to keep the other one from ever starting again. [`release`] follows.
     Move { retire: &'a dyn Fn() -> Result<()> },
 }
 
@@ -59,13 +59,28 @@ pub(crate) fn reserve(config: &Config) -> Result<()> {
     if unfinished_origin(to)?.is_some() { Ok(()) } else { begin(to, AWAITED) }
 }
 
-/// Completes a [`Purpose::Move`] that was interrupted after it had retired the other server.
+/// Lets servers start on the copy of a [`Purpose::Move`], whose other server is retired.
 pub(crate) fn release(config: &Config) -> Result<()> {
     let target = Storage::open_unfinished(&config.storage)?;
     let to = &target.engine();
-    Cell::read(to)?
-        .context("the database lacks the data that were moved to it\n  check that its disks are mounted")?;
-    set(to, &[(REGISTER.to_owned(), WHOLE.into())])
+    Cell::read(to)?.context(
+        "the database lacks the data that were moved to it\n  check that its disks are mounted. If it is lost, restore the \
+         single server from its last backup, and move it again",
+    )?;
+    // Cores serve before the cluster's first backup, which would otherwise begin the recording of revocations.
+    if let Some(backup) = &config.backup {
+        super::revocations::record_in(to, None, &backup.directory)?;
+    }
+    moved_mark::write_witness(config, &Line::read(to)?.id);
+    mark_whole(to, config)
+}
+
+fn mark_whole(to: &Engine, config: &Config) -> Result<()> {
+    set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
+    if let Some(cell) = Cell::read(to)? {
+        witness::record(config, &cell);
+    }
+    Ok(())
 }
 
 /// Does the same as [`from_server`], for any purpose.
@@ -122,12 +137,17 @@ fn copy(
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
     match purpose {
-        Purpose::Import => drop(Line::begin(to, None)?),
-        Purpose::Move { retire } => retire()?,
-    }
-    set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
-    if let Some(cell) = Cell::read(to)? {
-        witness::record(config, &cell);
+        Purpose::Import => {
+            Line::begin(to, None)?;
+            mark_whole(to, config)?;
+        }
+        Purpose::Move { retire } => {
+            // An earlier version would start on the old data, because it does not know that they are retired.
+            if Cell::read(to)?.is_none_or(|cell| cell.format < Format::NEWEST) {
+                bail!("the server has not finished its upgrade\n  start it, and run `iris upgrade --finish`");
+            }
+            retire()?;
+        }
     }
     target.close();
     Ok(Copied { vnodes: origin.vnodes, runs: runs.len(), new_runs: copy.written, bytes: bytes as u64 })

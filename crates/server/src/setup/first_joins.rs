@@ -129,7 +129,7 @@ impl FirstJoins {
                 let advice = match (unjoined.is_empty(), self.has_database) {
                     (false, _) => "the token has expired: repeat this command",
                     (true, _) if token.is_for_move => {
-                        "`iris setup --join` says why; repeat it there, and this command here"
+                        "give them this version of Iris; repeat `iris setup --join` there, and this command here"
                     }
                     (true, true) => SEE_DATABASE,
                     (true, false) => SEE_LOG,

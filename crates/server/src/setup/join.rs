@@ -23,6 +23,7 @@ use crate::enrolment::node_files::{NODE_CERTIFICATE, NODE_KEY};
 use crate::enrolment::node_renewal::fingerprints;
 use crate::enrolment::postgresql_version::Installed;
 use crate::enrolment::token::JoinToken;
+use crate::storage::witness;
 use crate::tls::cluster_authority::signer::sha256;
 use crate::tls::node_certificate::read_identity;
 
@@ -84,6 +85,10 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
                 new.or(kept_database.as_ref().map(|kept| (kept, Entry::AsReplacement)))
             {
                 patroni::write(file, secrets, machine, entry)?;
+            }
+            // A new database runs before the first machine can reserve it.
+            if token.is_for_move {
+                witness::expect_data(&Config::of_text(&admission.configuration, file)?)?;
             }
             install(&admission, file)?;
         }

@@ -11,7 +11,7 @@ use iris_worker::{Cell, Generation};
 
 use super::restore_mark::check_restored;
 use super::witness::{self, Witness};
-use super::{data_key, database, import_mark, master_keys};
+use super::{data_key, database, import_mark, master_keys, moved_mark};
 use crate::backup::directory::has_backup_for;
 use crate::config::Config;
 
@@ -28,12 +28,28 @@ pub(crate) struct MissingData {
 /// Refuses a store that does not exist although the server has run before. Creates nothing, so that a mount point or a
 /// database stays empty for the data that belong there.
 pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
-    config.storage.directory.as_deref().map(super::moved_mark::check).transpose()?;
+    config.storage.directory.as_deref().map(check_not_moved).transpose()?;
     let is_absent = match &config.storage.postgres {
         Some(postgres) => has_run_before(config) && database::await_has_no_data(postgres)?,
         None => is_absent(config.storage.directory()?),
     };
     if is_absent { Ok(check_first_start(config)?) } else { Ok(()) }
+}
+
+/// Refuses a data directory whose contents a cluster has taken over.
+pub(super) fn check_not_moved(directory: &Path) -> Result<(), MissingData> {
+    if moved_mark::exists(directory) { Err(moved(directory)) } else { Ok(()) }
+}
+
+fn moved(directory: &Path) -> MissingData {
+    MissingData {
+        problem: format!(
+            "the data in {} have moved to a cluster, and lack all later messages and revocations",
+            directory.display()
+        ),
+        advice: "use the configuration of the cluster; if `iris setup --cluster` was interrupted, repeat it"
+            .to_owned(),
+    }
 }
 
 /// Refuses a new cluster on a machine that has served from a data directory. The other machines have no witness, so they would
@@ -57,6 +73,11 @@ pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
         }
         return Ok(());
     };
+    if let Some(directory) = &config.storage.directory
+        && moved_mark::has_witness(config, &crate::line::Line::read(engine)?.id)
+    {
+        return Err(moved(directory).into());
+    }
     if !Witness::read(config).is_some_and(|witness| witness.contradicts(cell.cluster)) {
         return Ok(check_generation(config, &cell)?);
     }
@@ -173,7 +194,7 @@ fn dangling_link(directory: &Path) -> Option<&Path> {
 }
 
 /// Returns the directory of the scheduled backups, if it has one that was made with this server's master key.
-pub(crate) fn own_backups(config: &Config) -> Option<&Path> {
+fn own_backups(config: &Config) -> Option<&Path> {
     let directory = config.backup.as_ref()?.directory.as_path();
     has_backup_for(directory, &master_keys(&config.storage).ok()?).then_some(directory)
 }

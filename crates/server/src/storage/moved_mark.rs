@@ -1,38 +1,39 @@
-//! The file that keeps servers and commands away from a data directory whose contents a cluster has taken over.
+//! The files that keep servers and commands away from a data directory whose contents a cluster has taken over.
 //!
-//! It lies with the data, because a witness guards only the configuration after which it is named.
+//! One lies with the data. The other lies beside the witness, for a disk that goes back to a snapshot. It names the line, so it
+//! does not refuse what a restore or an import puts there later.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use iris_server_files::write_new;
 
-use super::missing_data::MissingData;
+use crate::config::Config;
+use crate::line::LineId;
 
 const FILE: &str = "moved";
+const EXPLANATION: &[u8] =
+    b"A cluster has taken the data of the single server over. Iris no longer starts on them.\n";
 
 pub(crate) fn exists(directory: &Path) -> bool {
     directory.join(FILE).exists()
 }
 
 pub(crate) fn write(directory: &Path) -> Result<()> {
-    write_new(
-        &directory.join(FILE),
-        b"A cluster has taken these data over. Iris no longer opens them.\n",
-        0o644,
-    )
+    write_new(&directory.join(FILE), EXPLANATION, 0o644)
 }
 
-pub(super) fn check(directory: &Path) -> Result<(), MissingData> {
-    if !exists(directory) {
-        return Ok(());
+/// Records beside the witness that `line` has moved. A failure is only logged, as for the witness itself.
+pub(crate) fn write_witness(config: &Config, line: &LineId) {
+    if let Some(Err(error)) = witness_file(config, line).map(|file| write_new(&file, EXPLANATION, 0o644)) {
+        tracing::warn!("{error:#}; a snapshot of the single server's data is not refused");
     }
-    Err(MissingData {
-        problem: format!(
-            "the data in {} have moved to a cluster, and lack all later messages and revocations",
-            directory.display()
-        ),
-        advice: "use the configuration of the cluster; if `iris setup --cluster` was interrupted, repeat it"
-            .to_owned(),
-    })
+}
+
+pub(super) fn has_witness(config: &Config, line: &LineId) -> bool {
+    witness_file(config, line).is_some_and(|file| file.exists())
+}
+
+fn witness_file(config: &Config, line: &LineId) -> Option<PathBuf> {
+    Some(config.file.as_ref()?.with_file_name("witness").join(format!("{FILE}-{line}.txt")))
 }

@@ -88,6 +88,14 @@ pub(crate) fn record(config: &Config, cell: &Cell) {
     tracing::warn!("{error:#}; a later start notices that the data are missing {consequence}");
 }
 
+/// Gives a core that has never run a witness that fits any data, so that it refuses an empty database.
+pub(crate) fn expect_data(config: &Config) -> Result<()> {
+    if existing_files(config).is_empty() {
+        write(&proper_file(config), &format!("{POSTGRESQL}\n{EXPLANATION}\n"))?;
+    }
+    Ok(())
+}
+
 /// Adds a beat to the witness, if [`record`] could write one. After a failure the witness only shows fewer copies as stale.
 pub(crate) fn record_beat(config: &Config, cell: &Cell, beat: &Beat) {
     if let Some(file) = existing_files(config).first() {

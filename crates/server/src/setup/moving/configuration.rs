@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use iris_types::limits::KEY_FILE_BYTES_MAX;
 use toml::{Table, Value};
 
-use crate::config::Config;
+use crate::config::{Config, FILES_FOLDER};
 use crate::enrolment::node_files::{FIRST_LINE, section};
 
 /// Returns all settings of the server `old`, whose file has `text`, with the database and the nodes of the cluster `fresh`.
@@ -26,6 +26,11 @@ pub(super) fn of_cluster(old: &Config, text: &str, fresh: &str, files: Option<&P
     section(&mut table, "backup")?.insert("directory".to_owned(), Value::try_from(&backup.directory)?);
     let data = old.storage.directory()?;
     check_outside(&backup.directory, data)?;
+    ensure!(
+        old.files.enabled || !data.join(FILES_FOLDER).exists(),
+        "files are turned off, so the earlier ones in {} would be left behind\n  turn them on for the move, or move that folder away",
+        data.join(FILES_FOLDER).display()
+    );
     if old.file_directory().is_some() {
         let files = files.context(
             "the users' files are in the data directory, which other machines cannot reach\n  give --files a directory that \

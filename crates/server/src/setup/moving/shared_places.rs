@@ -7,12 +7,13 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, ensure};
-use iris_server_files::{hexadecimal, write_new};
+use iris_server_files::{hexadecimal, read_private, write_new};
 
-use crate::config::Config;
+use crate::config::{Config, S3};
 use crate::enrolment::node_renewal::fingerprints;
 use crate::files::blocking::BlockingStore;
 use crate::setup::{cluster, service};
+use crate::tls::cluster_authority::signer::sha256;
 
 /// Fails unless the unit lets the server write to all shared directories.
 pub fn check_unit(config: &Config) -> Result<()> {
@@ -44,7 +45,8 @@ pub(super) fn confirm(config: &Config) -> Result<()> {
         ensure!(
             folder.is_dir(),
             "the server's user does not see {}, which the first machine has made\n  mount the same directory here, give that \
-             user the same id as there, and repeat this command",
+             user the same id as there, and repeat this command. If master key, token secret or [files] have changed there \
+             since this machine has joined, first copy them",
             folder.display()
         );
         write_new(&folder.join(&cluster::section(config)?.node), b"", 0o600)?;
@@ -60,9 +62,16 @@ fn directories(config: &Config) -> impl Iterator<Item = PathBuf> {
     config.file_directory().into_iter().chain(config.backup.as_ref().map(|backup| backup.directory.clone()))
 }
 
-/// Returns the folders for the receipts. They are named after the cluster's authority, so that those of an abandoned move do not count.
+/// Returns the folders for the receipts. They are named after what all machines need alike, because the single server may have
+/// changed since one has joined.
 fn folders(config: &Config) -> Result<Vec<PathBuf>> {
-    let authorities = fingerprints(cluster::section(config)?)?;
-    let id = hexadecimal(&authorities.first().context("the cluster has no authority")?[..8]);
+    let mut common = fingerprints(cluster::section(config)?)?;
+    for secret in config.storage.master_key_file.iter().chain([&config.tokens.secret_file]) {
+        common.push(sha256(&read_private(secret, "secret", "copy it from the first machine")?));
+    }
+    let bucket = config.files.s3.as_ref().map(S3::description);
+    let store = bucket.or_else(|| Some(config.file_directory()?.display().to_string()));
+    common.push(sha256(store.unwrap_or_default().as_bytes()));
+    let id = hexadecimal(&sha256(common.as_flattened())[..8]);
     Ok(directories(config).map(|directory| directory.join(format!("move-{}", id.as_str()))).collect())
 }

@@ -16,16 +16,11 @@ use crate::backup::{import, without_server};
 use crate::config::{Config, Role};
 use crate::files::moving::move_files;
 use crate::line::place::hand_over_store;
-use crate::storage::{missing_data, moved_mark};
+use crate::storage::moved_mark;
 
 /// Opens the shared places to the other machines.
 pub fn offer(file: &Path) -> Result<()> {
-    shared_places::offer(&cluster(file)?)?;
-    // A new database cannot be reserved before it runs. Until then, a backup keeps the other cores from beginning without data.
-    if missing_data::own_backups(&Config::read(file)?).is_none() {
-        back_up(file)?;
-    }
-    Ok(())
+    shared_places::offer(&cluster(file)?)
 }
 
 /// Shows the first machine that this one reaches the shared places.
@@ -46,7 +41,8 @@ pub fn copy_ahead(file: &Path) -> Result<()> {
             lost.join(", ")
         );
     }
-    Ok(())
+    // This finds what would hinder the last backup, and makes that one short.
+    back_up(file)
 }
 
 /// Backs the stopped server up, copies its data, and lets the cores start instead of it.
@@ -54,16 +50,18 @@ pub fn hand_over(file: &Path) -> Result<()> {
     let old = Config::read(file)?;
     let new = cluster(file)?;
     let data = old.storage.directory()?;
-    if moved_mark::exists(data) {
-        import::release(&new)?;
-    } else {
+    if !moved_mark::exists(data) {
         back_up(file)?;
         if old.file_directory().is_some() {
             hand_over_store(&old, &new)?;
         }
         import::copy_server(&old, &new, import::Purpose::Move { retire: &|| moved_mark::write(data) })?;
     }
-    shared_places::remove_receipts(&new)
+    import::release(&new)?;
+    if let Err(error) = shared_places::remove_receipts(&new) {
+        tracing::warn!("remove the folders move-* among the backups and files yourself: {error:#}");
+    }
+    Ok(())
 }
 
 /// Makes a backup, whether or not the server runs.
