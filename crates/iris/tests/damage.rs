@@ -16,7 +16,7 @@ const PEOPLE: usize = 6;
 const PAGE_BYTES: usize = 4_096;
 const MIB: usize = 1 << 20;
 /// Distance between a page of a small run file and the parity page from which it is computed.
-const PARITY_DISTANCE: usize = 257 * PAGE_BYTES;
+pub(crate) const PARITY_DISTANCE: usize = 257 * PAGE_BYTES;
 
 /// Lets each user log in and send a message to the next one. Returns the number of users for whom this works.
 fn served(server: &DevServer, text: &str) -> usize {

@@ -8,6 +8,7 @@ use std::sync::mpsc::Receiver;
 use iris_testkit::postgres::PostgresServer;
 use serde_json::{Value, json};
 
+use crate::damage::PARITY_DISTANCE;
 use crate::support::cluster::Node;
 use crate::support::regions::{Deployment, user_in};
 use crate::support::{Chat, PATIENCE, iris, lines_of, run, wait};
@@ -182,28 +183,33 @@ impl Drop for Waiting {
 }
 
 #[test]
-fn region_without_a_backup_gives_up_lost_data_and_talks_to_the_other_again() {
+fn region_gives_up_a_lost_message_but_not_the_state_of_users() {
     let mut regions = Regions::start();
-    let [mut anna, bert] = [("anna", EU), ("bert", US)].map(|(name, home)| regions.person(name, home));
-    let with_bert = json!({"with": bert.name});
-    // Both are at home in eu, so nothing is on its way to us at the stop.
-    let mut dora = regions.person("dora", EU);
-    anna.say(&json!({"with": dora.name}), "lost");
-    dora.hear("lost");
-    drop((anna, dora));
-    assert_eq!(regions.eu.stop(), Some(0));
-    for file in std::fs::read_dir(regions.eu.file("data/runs")).unwrap() {
-        std::fs::remove_file(file.unwrap().path()).unwrap();
+    let [mut anna, bert, dora] =
+        [("anna", EU), ("bert", US), ("dora", EU)].map(|(name, home)| regions.person(name, home));
+    // These messages fill most of the run file. Both users are at home in eu, so nothing is on its way to us at the stop.
+    for _ in 0..10 {
+        anna.say(&json!({"with": dora.name}), &"x".repeat(30_000));
     }
+    assert_eq!(regions.eu.stop(), Some(0));
+    let files = std::fs::read_dir(regions.eu.file("data/runs")).unwrap().map(|entry| entry.unwrap().path());
+    let file = files.max_by_key(|file| file.metadata().unwrap().len()).unwrap();
+    let mut bytes = std::fs::read(&file).unwrap();
+    std::fs::remove_file(&file).unwrap();
+    refuse(&regions.eu, "repair --give-up --accept-loss", "iris restore --rejoin");
+
+    let middle = (bytes.len() - PARITY_DISTANCE) / 2;
+    bytes[middle] ^= 4;
+    bytes[middle + PARITY_DISTANCE] ^= 4;
+    std::fs::write(&file, bytes).unwrap();
     refuse(&regions.eu, "repair --give-up", "add --accept-loss");
     succeed(&regions.eu, "repair --give-up --accept-loss");
     regions.eu.start();
-    let mut bert = regions.restart_client(bert);
-    let mut carl = regions.person("carl", EU);
-    carl.say(&with_bert, "there");
+    let [mut anna, mut bert] = [anna, bert].map(|person| regions.restart_client(person));
+    anna.say(&json!({"with": bert.name}), "there");
     bert.hear("there");
-    bert.say(&json!({"with": carl.name}), "and back");
-    carl.hear("and back");
+    bert.say(&json!({"with": anna.name}), "and back");
+    anna.hear("and back");
 }
 
 #[test]

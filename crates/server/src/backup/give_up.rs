@@ -45,10 +45,10 @@ pub fn give_up(
     let now = wall();
     let repair = GiveUp::prepare(&engine, cell.vnodes, &files.runs, (*random::<32>()?, now))?;
     report(Progress::Lost(&repair.loss));
-    if cell.cells > 1 {
-        tracing::warn!(
-            "the repair does not ask the other regions, so it cannot correct a lost record of a user's move\n  if users \
-             have moved between regions, restore this one with `iris restore --rejoin` instead"
+    if cell.cells > 1 && repair.needs_all_cells {
+        bail!(
+            "nothing was given up, because one region cannot correct the lost state of users or conversations alone\n  use \
+             `iris repair --from BACKUPS`, or restore this region with `iris restore --rejoin`"
         );
     }
     if !accept_loss {

@@ -16,6 +16,7 @@ mod users;
 use std::collections::BTreeSet;
 
 use iris_store::{Change, Compared, Engine, StoreError};
+use iris_tables::Table;
 use iris_types::placement::VnodeCount;
 use iris_types::{RunName, Timestamp};
 
@@ -30,6 +31,8 @@ use crate::ids::IdGenerator;
 #[derive(Debug)]
 pub struct GiveUp {
     pub loss: Loss,
+    /// `true` if state of users, conversations or their lists is lost. Its correction needs the rows of all cells.
+    pub needs_all_cells: bool,
     changes: Vec<Change>,
 }
 
@@ -56,7 +59,9 @@ impl GiveUp {
         conversations::restore_message_ids(&mut draft)?;
         key_logs::correct(&mut draft)?;
         lists::correct(&mut draft, &missed)?;
-        Ok(Self { changes: draft.changes(), loss: draft.loss })
+        let state = [Table::Users, Table::Conversations, Table::ConversationLists];
+        let needs_all_cells = state.iter().any(|table| !draft.with_loss(*table).is_empty());
+        Ok(Self { changes: draft.changes(), loss: draft.loss, needs_all_cells })
     }
 
     /// Stores the new directory entries, so that the repair takes effect. It cannot be undone.
