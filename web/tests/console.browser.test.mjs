@@ -390,7 +390,7 @@ test('an administrator sees whose files take the room, and frees it, but not tha
   await page.selectOption('main select', '30');
   await page.waitForSelector('text=There are no such files');
   await page.selectOption('main select', '0');
-  assert.equal((await post(page, 'admin/files/remove', { user: 'fabian', target: 'frieda' })).code, 'owners_only');
+  assert.equal((await post(page, 'admin/files/remove', { user: 'fabian', target: 'frieda', before: Date.now() })).code, 'owners_only');
   await enter(page, '[aria-label="Remove the files of fabian"]');
   await page.waitForSelector('dialog[open]:has-text("MiB in 1 file")');
   await assertAccessible(page, 'removal of files');

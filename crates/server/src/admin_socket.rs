@@ -41,7 +41,7 @@ use tokio::time::timeout;
 use self::repair::{isolations, repair, repeat_left_revocations};
 use crate::backup::recorder::Recorder;
 use crate::backup::source::{Source, yield_to_clients};
-use crate::backup::writing::BackupSource;
+use crate::backup::writing::{BackupSource, has_all_messages};
 use crate::config::IN_A_DATABASE;
 use crate::core_operator::CoreOperator;
 use crate::enrolment::service::JoinService;
@@ -155,7 +155,11 @@ impl AdminSocket {
             let done = match job {
                 Job::BackUp { to, keep } => {
                     yield_to_clients();
-                    backup.back_up(&to, keep).inspect(|_| places.after_backup(&to))
+                    let result = backup.back_up(&to, keep);
+                    if has_all_messages(&result) {
+                        places.after_backup(&to);
+                    }
+                    result
                 }
                 Job::Repair { from } => {
                     files.context(IN_A_DATABASE).and_then(|files| repair(&files, &core, &from))

@@ -12,6 +12,7 @@ mod room;
 pub(crate) mod rows;
 pub(crate) mod seal;
 pub(crate) mod service;
+pub(crate) mod status;
 pub(crate) mod survey;
 pub(crate) mod watch;
 

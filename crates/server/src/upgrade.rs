@@ -8,6 +8,7 @@ mod gate;
 mod question;
 mod report;
 mod survey;
+mod texts;
 
 use anyhow::{Result, bail};
 use iris_store::Engine;
@@ -17,6 +18,7 @@ use iris_worker::Cell;
 
 pub(crate) use self::gate::Gate;
 pub(crate) use self::survey::Deployment;
+use self::texts::{advice_about_migrations, log_format};
 use crate::backup::source::Source;
 use crate::backup::user_files::{self, Occasion};
 use crate::config::Config;
@@ -82,14 +84,4 @@ fn prepare_database(database: &PostgresEngine, engine: &Engine) -> Result<()> {
 /// Returns the format of the data in `engine`, or that with which they will begin.
 fn format_of(engine: &Engine) -> Result<Format> {
     Ok(Cell::read(engine)?.map_or(Format::NEWEST, |cell| cell.format))
-}
-
-fn advice_about_migrations(script: &str) -> String {
-    format!(
-        "the database lacks tables that the role may not create; give this to psql as its owner:\n{script}"
-    )
-}
-
-fn log_format(format: Format) {
-    tracing::info!("the upgrade is finished: the data have format {format}, which earlier versions refuse");
 }

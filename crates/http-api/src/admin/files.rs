@@ -32,6 +32,13 @@ pub(super) async fn remove(
     Body(selection): Body<Selection>,
 ) -> Result<Json<Usage>, Problem> {
     refuse_conversation(&selection)?;
+    // A misspelt limit must not remove all files.
+    if selection.before.is_none() {
+        return Err(Problem::field(
+            "before",
+            "`before` is the time in milliseconds up to which files are removed.",
+        ));
+    }
     let search = selection.check()?;
     let removal = async {
         match admin.summary(&target).await {

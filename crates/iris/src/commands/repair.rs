@@ -10,7 +10,7 @@ use iris_admin::socket;
 use iris_server::backup::give_up::{Progress, give_up};
 use iris_server::backup::location::Location;
 use iris_server::config::Config;
-use iris_server::files::repair::{self, Examined};
+use iris_server::files::repair::{self, Examined, Losses, OtherVersion};
 use iris_stdio::print_line;
 use iris_worker::Loss;
 
@@ -33,6 +33,17 @@ pub(crate) struct Repair {
 }
 
 pub(crate) fn run(arguments: &Repair) -> Result<()> {
+    match repair_all(arguments) {
+        // The run files are done, and the start of this version may have waited for that.
+        Err(error) if error.is::<OtherVersion>() => {
+            print_line!("note: the users' files were not read, because {OtherVersion}");
+            Ok(())
+        }
+        result => result,
+    }
+}
+
+fn repair_all(arguments: &Repair) -> Result<()> {
     if arguments.give_up {
         return run_give_up(&arguments.server, arguments.accept_loss);
     }
@@ -41,15 +52,26 @@ pub(crate) fn run(arguments: &Repair) -> Result<()> {
     if !has_only_files(&config) {
         run_job(&arguments.server, &Job::Repair { from: from.clone() })?;
     }
-    let Examined { all, repaired, lost, .. } =
+    let Examined { all, repaired, lost, refused, .. } =
         repair::repair(&config, &from).context("the users' files are not repaired")?;
     if all.files > 0 || has_only_files(&config) {
         print_line!("read the users' {all}; repaired: {repaired}");
     }
+    fail_if_refused(&refused)?;
     if lost.count > 0 {
         bail!(
             "these backups do not have these files of users:{}\n  try other backups, or run `iris repair --give-up`",
             lost.list()
+        );
+    }
+    Ok(())
+}
+
+fn fail_if_refused(refused: &Losses) -> Result<()> {
+    if refused.count > 0 {
+        bail!(
+            "the file store refuses some files:{}\n  remove the cause, or move those objects away, and repeat the command",
+            refused.list()
         );
     }
     Ok(())
@@ -73,17 +95,17 @@ fn run_give_up(server: &ServerSelection, accept_loss: bool) -> Result<()> {
             print_line!("none of the users' files is lost");
         }
     };
-    if accept_loss {
-        if repair::give_up(&config, print)?.lost.count > 0 {
-            print_line!("They were given up, and their messages stay. Make a backup.");
-        }
-    } else if repair::verify(&config).inspect(print)?.lost.count > 0 {
+    let examined =
+        if accept_loss { repair::give_up(&config, print) } else { repair::verify(&config).inspect(print) }?;
+    if examined.lost.count > 0 && accept_loss {
+        print_line!("They were given up, and their messages stay. Make a backup.");
+    } else if examined.lost.count > 0 {
         bail!(
             "nothing was given up. If the right disk or bucket is there and no backup has these files, add --accept-loss: no \
              later repair brings them back"
         );
     }
-    Ok(())
+    fail_if_refused(&examined.refused)
 }
 
 /// Returns `true` if anything was given up.

@@ -199,8 +199,8 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
     }
     if !lost_parts.is_empty() {
         bail!(
-            "these parts of users' files are missing or damaged in the backup, so their files will not open:{}\n  all \
-             else is restored; if you have copied the backups, copy their folder `files` too, and restore again",
+            "these parts of users' files are missing or damaged in the backup, or were not stored, so their files will not open:{}\n  all \
+             else is restored; if you have copied the backups, copy their folder `files` too. Then run `iris repair --from BACKUPS`",
             listed(&lost_parts)
         );
     }

@@ -236,7 +236,8 @@ fn restored_backup_opens_every_file_and_names_a_damaged_part() {
     let backups = folder.path().join("backups");
     let to = backups.to_str().unwrap();
     let mut alice = Device::log_in(&server, "alice");
-    let sent = alice.send_file("bob", 1, &contents(MIB + 1));
+    alice.send_file("bob", 1, &contents(MIB + 1));
+    let sent = alice.send_file("bob", 3, b"deleted after the backup");
     let unfinished = contents(MIB + 2);
     assert_eq!(alice.create("bob", 2, unfinished.len()).unwrap().put(0, &unfinished[..MIB]), 204);
     done(&server, &["backup", "--to", to]);
@@ -249,6 +250,7 @@ fn restored_backup_opens_every_file_and_names_a_damaged_part() {
     assert!(download(&server, 1) == contents(MIB + 1));
     let mut alice = Device::log_in(&server, "alice");
     assert_eq!(alice.create("bob", 2, unfinished.len()).unwrap().parts(), [0]);
+    assert_eq!(alice.open("bob", 3).err(), Some(FileRefusal::Gone));
 
     done(&server, &["backup", "--check", to]);
     let part = std::fs::read_dir(backups.join("files")).unwrap().next().unwrap().unwrap();

@@ -130,6 +130,11 @@ fn damaged_files_are_reported_and_repaired_or_given_up() {
 
     assert_eq!(site.server.stop(), Some(0));
     site.expect("repair --give-up", 1, "these are lost: 1 file");
+    let store = site.server.data().join("files");
+    let unmounted = folder.path().join("unmounted");
+    fs::rename(&store, &unmounted).unwrap();
+    site.expect("repair --give-up --accept-loss", 1, "is not the store");
+    fs::rename(&unmounted, &store).unwrap();
     site.expect("repair --give-up --accept-loss", 0, "sent by alice");
     check_ok(&site.run("doctor --verify").1, "files");
     site.server.restart();
@@ -182,6 +187,7 @@ fn bucket_is_read_once_and_its_failure_costs_no_message() {
     wait_until_sealed(&site.server, 2);
     bucket.fail(|request| request.target.contains(&id(1)).then_some("403 AccessDenied"));
     site.expect("backup --to BACKUPS", 1, "has all messages, but not all files");
+    site.expect("repair --from BACKUPS", 1, "refuses some files");
     bucket.fail(|request| request.target.contains(&id(2)).then_some("400 ReadAgain"));
     site.expect("backup --to BACKUPS", 0, "backup");
     bucket.fail(|request| {
@@ -214,8 +220,7 @@ fn status_says_that_the_backups_lack_the_bucket() {
 fn removal_says_what_it_takes_asks_and_frees_only_that() {
     let folder = tempfile::tempdir().unwrap();
     let site = Site::new(folder.path(), "", &[2_048, 1_024]);
-    let mut bob = Device::log_in(&site.server, "bob");
-    bob.send_file("alice", 3, b"stays");
+    Device::log_in(&site.server, "bob").send_file("alice", 3, b"stays");
     site.expect("admin files usage", 0, "alice  2      3 KiB\nbob    1      1 KiB");
     site.expect("admin files remove --yes", 1, "give --user");
     site.expect("admin files remove --conversation x --yes", 1, "32 hexadecimal digits");
@@ -227,7 +232,7 @@ fn removal_says_what_it_takes_asks_and_frees_only_that() {
     site.expect("admin erase --user alice --now", 0, "iris admin files remove --user alice");
     let parts = [1, 2].map(|number| site.part(number, 0));
     site.expect("admin files remove --user alice --yes", 0, "removed 2 files");
-    assert_eq!(bob.open("alice", 1).err(), Some(FileRefusal::Gone));
+    assert_eq!(Device::log_in(&site.server, "bob").open("alice", 1).err(), Some(FileRefusal::Gone));
     site.expect("admin audit --target alice", 0, "remove-files");
     wait_until(|| !parts.iter().any(|part| part.exists()));
     wait_for_metric(pages_of(&site.server), "iris_files_bytes", |bytes| bytes == 5.0);
@@ -260,6 +265,43 @@ mod long {
     use super::*;
     use crate::support::configured::Configured;
     use crate::support::this_program;
+
+    #[test]
+    fn lost_file_stops_no_pruning_and_one_that_the_backups_have_is_not_given_up() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut site = Site::new(folder.path(), "", &[10, 20]);
+        wait_until_sealed(&site.server, 2);
+        fs::remove_file(site.part(1, 0)).unwrap();
+        site.expect("backup --to BACKUPS", 1, &id(1));
+        site.expect("backup --check BACKUPS", 1, &id(1));
+        let mut folders = fs::read_dir(&site.backups).unwrap().map(|entry| entry.unwrap().path());
+        let first = folders.find(|folder| folder.join("list").exists()).unwrap();
+        assert_eq!(site.server.stop(), Some(0));
+        fs::remove_file(site.part(2, 0)).unwrap();
+        let section = format!("[backup]\ndirectory = {:?}\nevery = '1s'\nkeep = 1\n", site.backups);
+        site.config = configuration(site.server.directory(), &section);
+        site.expect("repair --give-up --accept-loss", 1, "the backups have some");
+        site.server = start(site.server.directory(), &section);
+        wait_until(|| !first.exists());
+        site.expect("repair --from BACKUPS", 1, "repaired: 1 file");
+    }
+
+    #[test]
+    fn messages_are_restored_while_the_bucket_refuses_and_files_follow_by_a_repair() {
+        let folder = tempfile::tempdir().unwrap();
+        let bucket = Bucket::start(folder.path());
+        let mut site = Site::new(folder.path(), &bucket.section(), &[10]);
+        site.expect("backup --to BACKUPS", 0, "backup");
+        site.server.kill();
+        fs::remove_dir_all(site.server.data()).unwrap();
+        bucket.state().objects.retain(|key, _| !key.ends_with("/0"));
+        bucket.fail(|_| Some("403 AccessDenied"));
+        site.expect("restore BACKUPS", 1, "all else is restored");
+        site.server.restart();
+        bucket.fail(|_| None);
+        site.expect("repair --from BACKUPS", 0, "repaired: 1 file");
+        site.opens_all();
+    }
 
     #[test]
     fn files_beside_a_database_are_backed_up_repaired_and_given_up() {

@@ -16,7 +16,7 @@ use super::database::opened::{OpenedBackup, damaged_runs};
 use super::directory::BackupDirectory;
 use super::location::Location;
 use super::rejoin::check_format;
-use super::state::Check;
+use super::state::{Check, LacksFiles};
 use crate::config::{Config, OF_AN_EDGE};
 use crate::node::offline_core;
 use crate::storage::{Storage, data_key, directory_owner, master_keys};
@@ -44,8 +44,10 @@ pub(crate) fn check(directory: &Path, name: Option<&str>, config: &Config) -> Re
     let name = backups.choose(name)?;
     let master = master_keys(&config.storage)?;
     let checked = read_and_start((directory, &backups), &name, &master, config);
+    let lacks_only_files = checked.as_ref().is_err_and(anyhow::Error::is::<LacksFiles>);
     if backups.newest_whole()?.as_ref() == Some(&name)
-        && let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory)
+        && let Err(error) =
+            (Check { at: wall(), is_good: checked.is_ok(), lacks_only_files }).write(directory)
     {
         tracing::warn!("the result of the check is not recorded: {error:#}");
     }
@@ -91,11 +93,11 @@ fn read_and_start(
     })?;
     let parts = backups.damaged_parts(name)?;
     if parts.count > 0 {
-        bail!(
+        bail!(LacksFiles(format!(
             "the backup {name} has all messages, but these parts of users' files are damaged or missing in it:{}\n  the next \
-             backup copies them again if the server has them; if they are still named after that, use another directory",
+             backup copies them again if the server has them; if a check of that one names them, too, move them away, and back up",
             parts.list()
-        );
+        )));
     }
     let read = format!("the backup {name} is whole: {} files were read", files.len());
     match check_format(&cell) {

@@ -44,7 +44,7 @@ pub(super) struct CopyName<'a> {
 
 impl BackupDirectory {
     pub(crate) fn copies(&self, cell: CellId) -> PartCopies {
-        PartCopies { folder: self.folder(FILES_FOLDER), cell, reserve_bytes: 0, give_way: Box::new(|| {}) }
+        PartCopies::below(&self.folder(""), cell)
     }
 
     /// Calls `visit` with everything that Iris has written into the folder, and with its path.
@@ -87,6 +87,11 @@ pub(super) fn name_of(cell: CellId, (file, part): PartName) -> String {
 }
 
 impl PartCopies {
+    /// `directory` is that of all backups.
+    pub(crate) fn below(directory: &Path, cell: CellId) -> Self {
+        Self { folder: directory.join(FILES_FOLDER), cell, reserve_bytes: 0, give_way: Box::new(|| {}) }
+    }
+
     pub(super) fn has(&self, name: PartName) -> bool {
         self.path(name).exists()
     }
@@ -132,11 +137,9 @@ impl Parts for PartCopies {
     fn sizes(&self, file: StoredFile, size: Option<u64>) -> Result<Sizes> {
         let mut sizes = Sizes::new();
         for (part, _) in lengths(size.unwrap_or(u64::MAX)) {
-            let path = self.path((file, part));
-            match fs::metadata(&path) {
-                Ok(found) => drop(sizes.insert(part, found.len().saturating_sub(SHA256_OUTPUT_LEN as u64))),
-                Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
-                Err(error) => return Err(error).with_context(|| format!("cannot read {}", path.display())),
+            // A copy that cannot be looked at is as good as missing, and the write then names the cause.
+            if let Ok(found) = fs::metadata(self.path((file, part))) {
+                sizes.insert(part, found.len().saturating_sub(SHA256_OUTPUT_LEN as u64));
             }
         }
         Ok(sizes)
@@ -153,7 +156,9 @@ impl Parts for PartCopies {
     }
 
     fn add(&self, name: PartName, bytes: Bytes) -> Result<()> {
-        self.write(name, &bytes)
+        let path = self.path(name);
+        let exists = path.try_exists().with_context(|| format!("cannot read {}", path.display()))?;
+        if exists { Ok(()) } else { self.write(name, &bytes) }
     }
 
     /// Keeps a copy that has its own hash and the right length. It is older than the seal, which may be of damaged bytes.

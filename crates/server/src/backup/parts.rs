@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use iris_file_store::Access;
 
 use super::directory::BackupDirectory;
@@ -28,8 +28,10 @@ impl BackupDirectory {
             config.cells().own(),
             Access { is_patient: true, ..Access::default() },
         )?;
-        self.restore_into(name, &store)
-            .context("the users' files are not all restored, and the same command goes on with them")
+        // The messages do not wait for a store that fails. A repair brings the files later.
+        Ok(self
+            .restore_into(name, &store)
+            .unwrap_or_else(|error| vec![format!("the rest, because of {error:#}")]))
     }
 
     /// Returns `true` if the backup `name` has parts.
@@ -87,7 +89,7 @@ impl BackupDirectory {
         })
     }
 
-    fn restore_into(&self, name: &str, store: &dyn Parts) -> Result<Vec<String>> {
+    fn restore_into(&self, name: &str, store: &BlockingStore) -> Result<Vec<String>> {
         let folder = self.folder(name);
         let has_list = part_list::visit(&folder, |_| Ok(())).is_ok();
         let mut lost = Losses::default();
@@ -95,8 +97,11 @@ impl BackupDirectory {
             lost.add(format!("{name}/{LIST}"));
         }
         let mut progress = Progress::new("restoring");
-        let mut restore =
-            |entry| self.restore_entry(entry, store, &mut lost).map(|bytes| progress.add(bytes));
+        let mut restore = |entry| {
+            let restored = self.restore_entry(entry, store, &mut lost);
+            progress.add(lost.unless_refused(restored, store)?.unwrap_or(0));
+            Ok(())
+        };
         if has_list {
             part_list::visit(&folder, restore)?;
         } else {

@@ -25,7 +25,7 @@ use iris_worker::{AdminAnswer, Generation, Horizon, Revocation, Revoked, StoredC
 use tokio::sync::oneshot;
 
 use super::retention;
-use super::upgrade::is_beside_data;
+use super::upgrade_files::is_beside_data;
 use crate::core_operator::CoreOperator;
 
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path

@@ -20,7 +20,7 @@ use super::check;
 use super::directory::{BackupDirectory, UnderWay};
 use super::source::yield_to_clients;
 use super::state::{BackupState, Check};
-use super::writing::{BackupSource, source_of};
+use super::writing::{BackupSource, has_all_messages, source_of};
 use crate::config::{self, Config};
 use crate::line::places::Places;
 use crate::monitoring::status::{Phase, Status};
@@ -138,16 +138,22 @@ impl Schedule {
                 );
             }
             // While the newest backup is damaged, an old one may be the last good one.
-            let is_damaged = Check::read(directory).is_some_and(|check| !check.is_good);
+            let is_damaged =
+                Check::read(directory).is_some_and(|check| !check.is_good && !check.lacks_only_files);
             // If the directory cannot be read, the backup says why.
             let keep = BackupDirectory::open(directory)
                 .and_then(|backups| backups.number_to_keep(*keep, *every, wall()))
                 .unwrap_or(*keep);
             self.source.back_up(directory, (!is_damaged).then_some(keep))
         };
-        self.failure = match self.unless_busy(back_up(&self.backup))? {
+        let result = self.unless_busy(back_up(&self.backup))?;
+        // An early repetition for the sake of files would fill the disk with further backups.
+        let is_done = has_all_messages(&result);
+        if is_done {
+            self.places.after_backup(&self.backup.directory);
+        }
+        self.failure = match result {
             Ok(summary) => {
-                self.places.after_backup(&self.backup.directory);
                 tracing::info!("{summary}");
                 None
             }
@@ -156,7 +162,7 @@ impl Schedule {
                 format!("{error:#}").lines().next().map(str::to_owned)
             }
         };
-        Some(self.failure.is_none())
+        Some(is_done)
     }
 
     /// Checks the newest backup and logs the result. Returns `true` if it is good, and `None` after a wait for another

@@ -15,14 +15,12 @@ use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};
 use iris_worker::named_runs;
 
 use super::directory::{BackupDirectory, ListKeys, Owner};
+pub use super::listed::listed;
 use super::user_files::{Occasion, UserFiles};
 use super::writing::{BackupSource, Contents};
 use crate::config::Config;
 use crate::line::Line;
 use crate::storage::Storage;
-
-/// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
-const LINES_MAX: usize = 20; // layout
 
 /// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
 /// clients. With much less, it would hold the store's locks for too long on a busy machine.
@@ -157,18 +155,4 @@ impl BackupSource for Source {
     fn finished(&self, to: &Path, _: &str) {
         self.record_last_backup(to);
     }
-}
-
-/// Formats `lines` as an indented list for an error message. After `LINES_MAX` lines it ends with "and N more".
-pub fn listed(lines: &[String]) -> String {
-    listed_of(lines, lines.len())
-}
-
-/// Does the same as [`listed`] for the first `lines` of `count`.
-pub(crate) fn listed_of(lines: &[String], count: usize) -> String {
-    let mut text: String = lines.iter().take(LINES_MAX).map(|line| format!("\n  {line}")).collect();
-    if let Some(more @ 1..) = count.checked_sub(LINES_MAX) {
-        text.push_str(&format!("\n  and {more} more"));
-    }
-    text
 }

@@ -11,7 +11,7 @@ use iris_types::Timestamp;
 use super::directory::BackupDirectory;
 use crate::config;
 
-/// Name of the file in the backup directory with the last [`Check`]: `good` or `failed`, and its time in milliseconds.
+/// Name of the file in the backup directory with the last [`Check`]: `good`, `files` or `failed`, and its time in milliseconds.
 const CHECKED: &str = "checked";
 
 /// Result of a check of a backup.
@@ -19,7 +19,14 @@ const CHECKED: &str = "checked";
 pub(crate) struct Check {
     pub(crate) at: Timestamp,
     pub(crate) is_good: bool,
+    /// `true` if it has failed only for users' files. Older backups share those, and so are no better.
+    pub(crate) lacks_only_files: bool,
 }
+
+/// Error of a backup that is finished and has all messages, but lacks files of users.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub(crate) struct LacksFiles(pub(super) String);
 
 /// State of the scheduled backups of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +43,8 @@ pub(crate) struct BackupState {
 
 impl Check {
     pub(super) fn write(self, directory: &Path) -> Result<()> {
-        let text = format!("{} {}\n", if self.is_good { "good" } else { "failed" }, self.at.0);
+        let failure = if self.lacks_only_files { "files" } else { "failed" };
+        let text = format!("{} {}\n", if self.is_good { "good" } else { failure }, self.at.0);
         write_new(&directory.join(CHECKED), text.as_bytes(), 0o644)
     }
 
@@ -44,7 +52,11 @@ impl Check {
     pub(super) fn read(directory: &Path) -> Option<Self> {
         let text = std::fs::read_to_string(directory.join(CHECKED)).ok()?;
         let (result, at) = text.trim_end().split_once(' ')?;
-        Some(Self { at: Timestamp(at.parse().ok()?), is_good: result == "good" })
+        Some(Self {
+            at: Timestamp(at.parse().ok()?),
+            is_good: result == "good",
+            lacks_only_files: result == "files",
+        })
     }
 }
 
@@ -87,7 +99,7 @@ impl BackupState {
 
     /// Describes why the last check gives no confidence. Returns `None` if it does, or if the first one is still to come.
     pub(crate) fn check_problem(&self, now: Timestamp) -> Option<String> {
-        let Check { at, is_good } = self.check?;
+        let Check { at, is_good, .. } = self.check?;
         if !is_good {
             return Some(format!("the check of the backup has failed on {}", date(at)));
         }
@@ -112,7 +124,7 @@ mod tests {
             every: Duration::from_secs(1),
             check_every: Duration::from_secs(2),
             newest: Some(Timestamp(0)),
-            check: Some(Check { at: Timestamp(0), is_good: true }),
+            check: Some(Check { at: Timestamp(0), is_good: true, lacks_only_files: false }),
             failure: None,
         };
         let overdue = |ms| {

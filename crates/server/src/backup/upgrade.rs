@@ -11,18 +11,14 @@ use iris_types::Format;
 
 use super::directory::BackupDirectory;
 use super::source::{Source, listed};
+use super::upgrade_files::{FILE, OWN_BACKUPS, is_beside_data, last_version};
 use super::writing::{BackupSource as _, Written};
 use crate::version::THIS_BUILD;
 
-/// Name of the file in the data directory that names the build of Iris that has served the data last.
-const FILE: &str = "version";
 /// Name of the file in the data directory that says where its last finished backup is. It has the path of the data
 /// directory, a zero byte, and the path of the backup directory. No backup contains it, and it does not count at another
 /// path, so that a copy of the data never adds to the backups of the original by itself.
 const LAST_BACKUP: &str = "last-backup";
-/// Name of the folder in the data directory that takes the backup before an upgrade if the server knows no other place.
-/// It is the only place that is certain to be writable, private, and on a disk that lasts as long as the data.
-const OWN_BACKUPS: &str = "upgrade-backups";
 
 impl Source {
     /// Makes a backup if another build has served the data last, or if their format is about to rise from `outdated`.
@@ -172,25 +168,7 @@ impl Source {
     }
 }
 
-/// Returns `true` if `directory` is `OWN_BACKUPS` in the data directory `data`. An operator may remove it at any time.
-pub(super) fn is_beside_data(directory: &Path, data: &Path) -> bool {
-    let is_data = |parent: &Path| match (parent.canonicalize(), data.canonicalize()) {
-        (Ok(parent), Ok(data)) => parent == data,
-        _ => false,
-    };
-    directory.ends_with(OWN_BACKUPS) && directory.parent().is_some_and(is_data)
-}
-
 /// Returns the total length of the files in a folder.
 fn bytes_in(folder: &Path) -> std::io::Result<u64> {
     std::fs::read_dir(folder)?.map(|entry| Ok(entry?.metadata()?.len())).sum()
-}
-
-/// Returns the version that `file` names. Returns `None` if the file is missing, unreadable or names no version.
-fn last_version(file: &Path) -> Option<String> {
-    let text = std::fs::read_to_string(file).ok()?;
-    let version = text.strip_suffix('\n')?;
-    let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || ".-+".contains(letter);
-    (version.starts_with(|first: char| first.is_ascii_digit()) && version.chars().all(is_allowed))
-        .then(|| version.to_owned())
 }

@@ -25,9 +25,9 @@ use crate::config::{Config, FILES_FOLDER, FilePlace};
 use crate::files::blocking::BlockingStore;
 use crate::files::copy::{Copied, copy_missing, copy_sealed};
 use crate::files::progress::{Losses, Progress};
-use crate::files::repair::ADVICE;
 use crate::files::rows::{KnownFile, Rows};
-use crate::files::seal::{Parts as _, SealedFile};
+use crate::files::seal::{Parts as _, SealedFile, lengths};
+use crate::files::status::ADVICE;
 use crate::node::offline_core;
 use crate::storage::Storage;
 
@@ -73,6 +73,8 @@ struct Copying {
     progress: Progress,
     new_bytes: u64,
     lost: Losses,
+    /// Files whose intact copies differ from their seals. They stay marked, and are listed without the seal.
+    differing: Losses,
 }
 
 /// Marks a store on which no server has started yet.
@@ -160,7 +162,9 @@ impl UserFiles {
         if is_left_out {
             warnings += "\nnote: the files that users send are not copied: see `files` in [backup]";
         }
-        let is_unused = |place: &FilePlace<'_>| matches!(place, FilePlace::Directory(path) if !path.exists());
+        let is_unused = |place: &FilePlace<'_>| {
+            matches!(place, FilePlace::Directory(_)) && matches!(self.bytes_in_directory(), Ok(0))
+        };
         let is_optional =
             matches!(self.occasion, Occasion::Upgrade) || self.config.file_directory().is_none();
         let place = place_of(&self.config).filter(|place| !(is_left_out || is_optional && is_unused(place)));
@@ -188,6 +192,7 @@ impl UserFiles {
             progress,
             new_bytes: 0,
             lost: Losses::default(),
+            differing: Losses::default(),
         };
         let mut by_rows = |core: &Core| copying.by_rows(Rows::Core(core), &backups.folder(name));
         let listed = match &self.occasion {
@@ -201,6 +206,14 @@ impl UserFiles {
             warnings +=
                 &format!("\nwarning: users' files are copied unchecked, and none is removed: {error:#}");
             copying.by_listing(backups, name)?;
+        }
+        // The way back to the earlier version needs all files.
+        if let Some(failure) = copying.failure.take_if(|_| matches!(self.occasion, Occasion::Upgrade)) {
+            return Err(failure);
+        }
+        if copying.differing.count > 0 {
+            warnings += "\nwarning: these files have changed before they were sealed, and the backups keep their older bytes:";
+            warnings += &copying.differing.list();
         }
         Ok(CopiedParts {
             bytes: copying.progress.done.bytes,
@@ -231,13 +244,19 @@ impl Copying {
             {
                 return list.add(Entry::File(cell, sealed));
             }
-            if sealed.is_none() {
-                let copied =
-                    self.with_store(|store, copies| copy_missing(file.stored(), file.size, store, copies));
-                self.new_bytes += copied.unwrap_or(0);
+            let copied = match sealed {
+                Some(_) => Some(0),
+                None => {
+                    self.with_store(|store, copies| copy_missing(file.stored(), file.size, store, copies))
+                }
+            };
+            self.new_bytes += copied.unwrap_or(0);
+            let mut parts = self.copies.sizes(file.stored(), file.size)?;
+            // A check and a restore have to miss what was not copied. Each file has at least one part.
+            if copied.is_none() && self.failure.is_some() && (file.has_message || file.size.is_none()) {
+                parts.extend(lengths(file.size.unwrap_or(1)));
             }
-            let mut parts = self.copies.sizes(file.stored(), file.size)?.into_keys();
-            parts.try_for_each(|part| list.add(Entry::Part(cell, (file.stored(), part))))
+            parts.into_keys().try_for_each(|part| list.add(Entry::Part(cell, (file.stored(), part))))
         })?;
         list.finish()
     }
@@ -252,6 +271,10 @@ impl Copying {
             Some(Copied::Whole { new_bytes }) => {
                 self.new_bytes += new_bytes;
                 if is_marked {
+                    if !sealed.is_whole(&self.copies)? {
+                        self.differing.add(file);
+                        return Ok(false);
+                    }
                     self.copies.unmark(sealed.stored)?;
                 }
                 Ok(true)
@@ -270,15 +293,18 @@ impl Copying {
     /// Copies what the store lists, and gives the backup `name` a list of all copies, because any of them may be needed.
     fn by_listing(&mut self, backups: &BackupDirectory, name: &str) -> Result<()> {
         let parts = self.with_store(|store, _| store.all_parts()).unwrap_or_default();
+        let mut list = ListWriter::create(&backups.folder(name))?;
         for part @ (file, _) in parts {
             if !self.copies.has(part) {
                 let copied =
                     self.with_store(|store, copies| copy_missing(file, None, store, copies)).unwrap_or(0);
                 self.new_bytes += copied;
                 self.progress.add(copied);
+                if self.failure.is_some() && !self.copies.has(part) {
+                    list.add(Entry::Part(self.copies.cell, part))?;
+                }
             }
         }
-        let mut list = ListWriter::create(&backups.folder(name))?;
         backups.visit_copies(|name, _| {
             if name.ending.is_none() { list.add(Entry::Part(name.cell, name.part)) } else { Ok(()) }
         })?;

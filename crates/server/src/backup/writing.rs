@@ -16,6 +16,7 @@ use super::directory::{BackupDirectory, ListKeys};
 use super::revocations;
 use super::since::Since;
 use super::source::{Source, listed};
+use super::state::LacksFiles;
 use super::user_files::{CopiedParts, Occasion, UserFiles};
 use crate::config::Config;
 use crate::storage::{REPAIR, Storage, data_key};
@@ -41,6 +42,11 @@ pub(crate) struct Written {
     /// Description of the users' files that it lacks, with advice.
     pub(super) lacking: Option<String>,
     pub(super) lost: Vec<String>,
+}
+
+/// Returns `true` if [`BackupSource::back_up`] has added a backup with all messages, whatever files it lacks.
+pub(crate) fn has_all_messages(result: &Result<String>) -> bool {
+    result.as_ref().err().is_none_or(anyhow::Error::is::<LacksFiles>)
 }
 
 /// Returns the source of the backups of a server. `None` for a store that is itself a backup.
@@ -107,7 +113,10 @@ pub(crate) trait BackupSource: Send + Sync {
         let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
         // Its list names the missing files, too, so the pruning has removed no copy of them.
         if let Some(lacking) = lacking {
-            bail!("the backup {name} in {} has all messages{removed}, but {lacking}{warnings}", to.display());
+            bail!(LacksFiles(format!(
+                "the backup {name} in {} has all messages{removed}, but {lacking}{warnings}",
+                to.display()
+            )));
         }
         Ok(format!("backup {name} in {}: {copied}{removed}{warnings}", to.display()))
     }

@@ -60,6 +60,10 @@ pub(super) fn verify(examination: &Examination, earlier: &[Finding]) -> Option<F
             let seen = format!("of the users' {all}, damaged or missing: {}{list}", lost.count);
             Finding::bad(WHAT, seen, Advice::RepairFiles { arguments: examination.arguments.clone() })
         }
+        Ok(Examined { refused, .. }) if refused.count > 0 => {
+            let list = refused.list().replace('\n', "\n         ");
+            Finding::bad(WHAT, format!("the store refuses some:{list}"), Advice::VerifyAgain)
+        }
         Ok(Examined { all, unsealed: 0, .. }) => Finding::good(WHAT, format!("{all} of users")),
         Ok(Examined { all, unsealed, .. }) => Finding::good(
             WHAT,

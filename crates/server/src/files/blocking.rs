@@ -58,7 +58,9 @@ impl BlockingStore {
 
     /// Returns `true` if `error` is the store's failure for one file, so that work on the others can go on.
     pub(crate) fn fails_for_one(&self, error: &anyhow::Error) -> bool {
-        error.is::<FileStoreError>() && self.runtime.block_on(self.store.owner()).is_ok()
+        let is_own =
+            error.is::<FileStoreError>() && error.to_string().starts_with(&format!("{}: ", self.place));
+        is_own && self.runtime.block_on(self.store.owner()).is_ok()
     }
 
     /// Returns the directory or the bucket, for messages.
@@ -101,7 +103,7 @@ impl BlockingStore {
 /// Each write is read back, because the copy may soon be the only one.
 impl Parts for BlockingStore {
     fn sizes(&self, file: StoredFile, _: Option<u64>) -> Result<Sizes> {
-        self.run("list the files", self.store.sizes(file))
+        self.run(&format!("list {file}"), self.store.sizes(file))
     }
 
     fn read(&self, (file, part): PartName) -> Result<Option<Bytes>> {

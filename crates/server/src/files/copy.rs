@@ -13,6 +13,7 @@ use iris_worker::Seal;
 
 use super::blocking::{BlockingStore, PartName};
 use super::progress::{Losses, Progress};
+use super::rows::KnownFile;
 use super::seal::{Hash, Parts, SealedFile, hash, lengths, read_exact, seal_of};
 
 /// The result of [`copy_sealed`].
@@ -38,6 +39,19 @@ pub(crate) struct AllParts<'a> {
     pub(crate) read: &'a dyn Fn(PartName) -> Result<Bytes>,
     /// The seals that are known.
     pub(crate) seals: &'a BTreeMap<StoredFile, Seal>,
+}
+
+/// Copies a file with [`copy_sealed`] if it is `sealed`, and otherwise with [`copy_missing`].
+pub(crate) fn copy_known(
+    file: &KnownFile,
+    sealed: Option<SealedFile>,
+    from: &dyn Parts,
+    to: &dyn Parts,
+) -> Result<Copied> {
+    match sealed {
+        Some(sealed) => copy_sealed(&sealed, from, to),
+        None => Ok(Copied::Whole { new_bytes: copy_missing(file.stored(), file.size, from, to)? }),
+    }
 }
 
 /// Reads `file` in `to`, and gives it the parts from `from` that are missing or damaged there.

@@ -3,11 +3,11 @@
 use anyhow::{Context as _, Result, ensure};
 
 use super::blocking::BlockingStore;
-use super::copy::{Copied, copy_missing, copy_sealed};
+use super::copy::{Copied, copy_known};
 use super::progress::{Losses, Progress};
 use super::rows::{Rows, with_rows};
 use crate::config::Config;
-use crate::line::place::hand_over_store;
+use crate::line::place::{hand_over_store, is_store_used};
 use crate::storage::directory_owner;
 
 /// The result of [`move_files`].
@@ -19,7 +19,7 @@ pub struct Moved {
     pub new_bytes: u64,
     /// `true` if the server was stopped, so that no file can have come since.
     pub is_final: bool,
-    /// Descriptions of the first files that are damaged or missing in both stores.
+    /// Descriptions of the first files that are damaged or missing in both stores, or that the old one refuses.
     pub lost: Vec<String>,
 }
 
@@ -39,7 +39,12 @@ pub fn move_files(from: &Config, to: &Config) -> Result<Moved> {
     );
     to.file_directory().as_deref().map(directory_owner::check_new).transpose()?;
     let moved = with_rows(from, |rows| copy_all(rows, &source, &target))?;
-    if moved.is_final {
+    ensure!(
+        moved.files == 0 || is_store_used(from)?,
+        "{} is not the store that the server has used\n  mount its disk, or give the old configuration with --config",
+        source.place()
+    );
+    if moved.is_final && moved.lost.is_empty() {
         hand_over_store(from, to)
             .context("the files are copied, but the new store has no owner: repeat the command")?;
     }
@@ -50,28 +55,20 @@ fn copy_all(rows: Rows<'_>, source: &BlockingStore, target: &BlockingStore) -> R
     let mut progress = Progress::new("copying");
     let mut lost = Losses::default();
     let mut written = 0;
+    let is_final = matches!(rows, Rows::Core(_));
     rows.visit(|file| {
-        written += match rows.seal(&file, &[source])? {
-            // An earlier attempt has read its parts back, and the stop has to be short.
-            Some(sealed) if sealed.seems_whole(target)? => 0,
-            Some(sealed) => match copy_sealed(&sealed, source, target)? {
-                Copied::Whole { new_bytes } => new_bytes,
-                Copied::Lost => {
-                    if rows.is_needed(&file)? {
-                        lost.add(&file);
-                    }
-                    0
-                }
-            },
-            None => copy_missing(file.stored(), file.size, source, target)?,
-        };
+        let copied = rows.seal(&file, &[source]).and_then(|sealed| match sealed {
+            // The attempt before has compared it, and the stop has to be short.
+            Some(sealed) if is_final && sealed.seems_whole(target)? => Ok(Copied::Whole { new_bytes: 0 }),
+            sealed => copy_known(&file, sealed, source, target),
+        });
+        match lost.unless_refused(copied, source)? {
+            Some(Copied::Whole { new_bytes }) => written += new_bytes,
+            Some(Copied::Lost) if rows.is_needed(&file)? => lost.add(&file),
+            _ => {}
+        }
         progress.add(file.bytes());
         Ok(())
     })?;
-    Ok(Moved {
-        files: progress.done.files,
-        new_bytes: written,
-        is_final: matches!(rows, Rows::Core(_)),
-        lost: lost.names,
-    })
+    Ok(Moved { files: progress.done.files, new_bytes: written, is_final, lost: lost.names })
 }

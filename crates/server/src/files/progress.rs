@@ -4,13 +4,15 @@ use std::cell::RefCell;
 use std::io::Write as _;
 use std::os::unix::net::UnixStream;
 
+use anyhow::Result;
 use iris_admin::files::Room;
 use iris_admin::messages::JobProgress;
 use iris_edge::{Clock as _, SystemClock};
 use iris_server_limits::{FILE_PROGRESS_MS, LOST_FILES_NAMED_MAX};
 use iris_types::Monotonic;
 
-use crate::backup::source::listed_of;
+use super::blocking::BlockingStore;
+use crate::backup::listed::listed_of;
 
 thread_local! {
     /// The command that waits for this thread. Each job has a thread of its own.
@@ -61,6 +63,21 @@ impl Losses {
         self.count += 1;
         if self.names.len() < LOST_FILES_NAMED_MAX {
             self.names.push(name.to_string());
+        }
+    }
+
+    /// Returns `None`, and adds the error, if `store` has failed only for this file. So one file holds up no other.
+    pub(crate) fn unless_refused<T>(
+        &mut self,
+        result: Result<T>,
+        store: &BlockingStore,
+    ) -> Result<Option<T>> {
+        match result {
+            Err(error) if store.fails_for_one(&error) => {
+                self.add(format!("{error:#}"));
+                Ok(None)
+            }
+            result => result.map(Some),
         }
     }
 

@@ -4,21 +4,21 @@
 
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use iris_admin::files::Room;
 
 use super::blocking::BlockingStore;
-use super::copy::{Copied, copy_missing, copy_sealed};
+use super::copy::{Copied, copy_known};
 pub use super::progress::Losses;
 use super::progress::Progress;
+pub use super::rows::OtherVersion;
 use super::rows::{KnownFile, Rows, with_rows};
+pub use super::status::ADVICE;
 use crate::backup::directory::BackupDirectory;
+use crate::backup::part_copies::PartCopies;
 use crate::config::Config;
+use crate::line::place::is_store_used;
 use crate::storage::directory_owner;
-
-/// Advice for an operator whose server has lost files.
-pub const ADVICE: &str = "if their disk or bucket is only away, bring it back. Otherwise run `iris repair --from BACKUPS`, \
-                          and if no backup has them, `iris repair --give-up`";
 
 /// The result of reading all files.
 #[derive(Debug, Default)]
@@ -29,6 +29,8 @@ pub struct Examined {
     pub repaired: Room,
     pub lost: Losses,
     pub lost_room: Room,
+    /// The errors for single files that the store refuses to read or write. These may still exist, so they are not lost.
+    pub refused: Losses,
 }
 
 /// Returns `true` if the server `config` has a store for files.
@@ -45,9 +47,17 @@ pub fn verify(config: &Config) -> Result<Examined> {
 /// Does the same as [`verify`], and calls `on_found` with the result. Then takes the lost files from their messages.
 pub fn give_up(config: &Config, on_found: impl FnOnce(&Examined)) -> Result<Examined> {
     with_store(config, |rows, store| {
+        let was_there = is_store_used(config)?;
         let mut lost = Vec::new();
         let examined = find_lost(rows, store, |file| lost.push(file))?;
         on_found(&examined);
+        ensure!(
+            lost.is_empty() || was_there && is_store_used(config)?,
+            "nothing was given up, because {} is not the store that the server has used\n  mount its disk, or correct [files]; if \
+             it is lost, start the server and run `iris admin take-over` first",
+            store.place()
+        );
+        refuse_repairable(config, &lost)?;
         let mut progress = Progress::new("giving up");
         for file in &lost {
             rows.remove(file)?;
@@ -68,17 +78,13 @@ pub fn repair(config: &Config, from: &Path) -> Result<Examined> {
                 directory_owner::check_new(&directory)?;
             }
             // The older bytes are more likely the right ones.
-            let copied = match rows.seal(&file, &[&copies, store])? {
-                Some(sealed) => copy_sealed(&sealed, &copies, store)?,
-                None => {
-                    examined.unsealed += 1;
-                    Copied::Whole { new_bytes: copy_missing(file.stored(), file.size, &copies, store)? }
-                }
-            };
-            match copied {
-                Copied::Whole { new_bytes: 1.. } => examined.repaired.add(Room::of_file(file.bytes())),
-                Copied::Lost if rows.is_needed(&file)? => examined.add_lost(&file),
-                Copied::Whole { .. } | Copied::Lost => {}
+            let copied = rows
+                .seal(&file, &[&copies, store])
+                .and_then(|sealed| copy_known(&file, sealed, &copies, store));
+            match examined.refused.unless_refused(copied, store)? {
+                Some(Copied::Whole { new_bytes: 1.. }) => examined.repaired.add(Room::of_file(file.bytes())),
+                Some(Copied::Lost) if rows.is_needed(&file)? => examined.add_lost(&file),
+                _ => {}
             }
             progress.add(file.bytes());
             Ok(())
@@ -92,6 +98,20 @@ impl Examined {
         self.lost.add(file);
         self.lost_room.add(Room::of_file(file.bytes()));
     }
+}
+
+/// Fails if the scheduled backups have one of the `lost` files.
+fn refuse_repairable(config: &Config, lost: &[KnownFile]) -> Result<()> {
+    let Some(backup) = &config.backup else { return Ok(()) }; // No directory is known.
+    let copies = PartCopies::below(&backup.directory, config.cells().own());
+    for file in lost.iter().filter_map(KnownFile::sealed) {
+        ensure!(
+            !file.is_whole(&copies)?,
+            "nothing was given up, because the backups have some of them\n  run `iris repair --from {}` first",
+            backup.directory.display()
+        );
+    }
+    Ok(())
 }
 
 fn with_store(
@@ -109,13 +129,15 @@ fn find_lost(rows: Rows<'_>, store: &BlockingStore, mut on_lost: impl FnMut(Know
     let mut progress = Progress::new("reading");
     rows.visit(|file| {
         progress.add(file.bytes());
-        match file.sealed() {
-            Some(sealed) if !sealed.is_whole(store)? && rows.is_needed(&file)? => {
-                examined.add_lost(&file);
-                on_lost(file);
-            }
-            Some(_) => {}
-            None => examined.unsealed += 1,
+        let Some(sealed) = file.sealed() else {
+            examined.unsealed += 1;
+            return Ok(());
+        };
+        if examined.refused.unless_refused(sealed.is_whole(store), store)? == Some(false)
+            && rows.is_needed(&file)?
+        {
+            examined.add_lost(&file);
+            on_lost(file);
         }
         Ok(())
     })?;

@@ -10,8 +10,8 @@ use anyhow::{Context as _, Result, bail, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use iris_admin::cells::is_before_upgrade;
-use iris_admin::messages::AdminRequest;
 use iris_admin::messages::files::FilesRequest;
+use iris_admin::messages::{AdminRequest, NOT_A_REQUEST};
 use iris_admin::{client, socket};
 use iris_core_runtime::Core;
 use iris_server_files::date;
@@ -25,6 +25,7 @@ use iris_worker::account::{
 use iris_worker::{FileRow, Seal};
 
 use super::seal::{Parts, SealedFile};
+use crate::backup::upgrade_files::awaits_backup;
 use crate::config::{Config, OF_AN_EDGE};
 use crate::node::offline_core;
 use crate::storage::directory_lock::DirectoryLock;
@@ -45,8 +46,15 @@ pub(crate) struct KnownFile {
     /// `None` while the format of the data has no seals.
     pub(crate) size: Option<u64>,
     seal: Option<Seal>,
-    has_message: bool,
+    pub(crate) has_message: bool,
 }
+
+/// Error for data that another version of Iris serves, or has served last.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this version of Iris has not served these data yet: start or restart the server, and repeat the command"
+)]
+pub struct OtherVersion;
 
 /// Calls `work` with the rows of the server `config`, whether it runs or not.
 pub(crate) fn with_rows<T>(config: &Config, work: impl FnOnce(Rows<'_>) -> Result<T>) -> Result<T> {
@@ -59,6 +67,7 @@ pub(crate) fn with_rows<T>(config: &Config, work: impl FnOnce(Rows<'_>) -> Resul
     }
     directory.map(directory_owner::check).transpose()?;
     ensure!(Storage::exists(&config.storage)?, "no server runs, and {} has no data", config.storage.place());
+    ensure!(!directory.is_some_and(awaits_backup), OtherVersion);
     let mut config = config.clone();
     if let Some(postgres) = &mut config.storage.postgres {
         postgres.lease = Lease::Exclusive;
@@ -163,8 +172,10 @@ impl Rows<'_> {
                 Ok(answer.context("the core does not answer")?.of_account_call())
             }
             Self::Socket(path) => {
-                let reply =
-                    client::ask(path, &AdminRequest::Files(FilesRequest::Call(call.encode().into())))?;
+                let reply = client::ask(path, &AdminRequest::Files(FilesRequest::Call(call.encode().into())));
+                let reply = reply.map_err(|error| {
+                    if error.to_string().starts_with(NOT_A_REQUEST) { OtherVersion.into() } else { error }
+                })?;
                 Ok(AccountAnswer::decode(&BASE64_STANDARD.decode(reply)?)?)
             }
         }

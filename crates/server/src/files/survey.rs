@@ -4,12 +4,12 @@
 //! share of the files, because a disk does not notice its own damage.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use iris_admin::files::Room;
-use iris_admin::problem::{Problem, Severity, Subject};
 use iris_core_runtime::Core;
 use iris_edge::{Clock as _, SystemClock};
 use iris_file_store::Access;
@@ -21,11 +21,12 @@ use iris_server_limits::{
 use iris_types::Monotonic;
 use iris_types::files::StoredFile;
 use iris_types::placement::name_hash;
-use tokio::sync::Notify;
 
 use super::blocking::BlockingStore;
-use super::repair::ADVICE;
 use super::rows::{KnownFile, Rows};
+use super::seal::Parts;
+use super::status::ADVICE;
+use crate::backup::part_copies::PartCopies;
 use crate::backup::source::yield_to_clients;
 use crate::config::Config;
 use crate::monitoring::status::{Phase, Status};
@@ -33,30 +34,14 @@ use crate::monitoring::status::{Phase, Status};
 /// The pause after work is this many times as long as the work, up to an hour, so that many files cost little.
 const PAUSE_FACTOR: u64 = 20; // layout
 
-/// The state of a cell's files, as operators see it.
-#[derive(Debug, Default)]
-pub(crate) struct FileStatus {
-    figures: Mutex<Figures>,
-    /// Tells the collector that administrators have removed files.
-    pub(crate) removed: Notify,
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Figures {
-    /// `None` until all rows were read once.
-    pub(crate) all: Option<Room>,
-    pub(crate) unsealed: u64,
-    pub(crate) lost: usize,
-    /// `true` if the scheduled backups leave the bucket out.
-    pub(crate) lacks_backup: bool,
-}
-
 struct Surveyor {
     /// The part of the core that is asked for rows.
     first: Arc<Core>,
     parts: Vec<Arc<Core>>,
     store: BlockingStore,
     is_directory: bool,
+    /// The directory of the scheduled backups.
+    backups: Option<PathBuf>,
     status: Arc<Status>,
     /// The first of the lost files, in the order in which they are looked at again.
     lost: VecDeque<KnownFile>,
@@ -73,6 +58,7 @@ pub(crate) fn start(config: &Config, parts: &[Arc<Core>], status: &Arc<Status>) 
         parts: parts.to_vec(),
         store: BlockingStore::at(&place, cell, Access::default())?,
         is_directory: config.file_directory().is_some(),
+        backups: config.backup.as_ref().map(|backup| backup.directory.clone()),
         status: Arc::clone(status),
         lost: VecDeque::new(),
         further_lost: 0,
@@ -85,34 +71,6 @@ pub(crate) fn start(config: &Config, parts: &[Arc<Core>], status: &Arc<Status>) 
 /// Returns a short name for a file, with which sets of many files need little memory.
 pub(crate) fn short_name(file: StoredFile) -> u64 {
     name_hash(file.to_string().as_bytes())
-}
-
-impl FileStatus {
-    pub(crate) fn figures(&self) -> MutexGuard<'_, Figures> {
-        self.figures.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    pub(crate) fn problems(&self) -> Vec<Problem> {
-        let Figures { lost, lacks_backup, .. } = *self.figures();
-        let mut found = Vec::new();
-        if lost > 0 {
-            found.push(Problem::critical(
-                Subject::Files,
-                &format!("files of users that are damaged or missing: {lost}"),
-                ADVICE,
-            ));
-        }
-        if lacks_backup {
-            let remedy = "set `files = true` in [backup] if its disk has room for them, and finish an upgrade that is under way. Or back the bucket up yourself";
-            found.push(Problem::new(
-                Severity::Notice,
-                Subject::Backups,
-                "the backups lack the files that users send",
-                remedy,
-            ));
-        }
-        found
-    }
 }
 
 impl Surveyor {
@@ -178,12 +136,17 @@ impl Surveyor {
 
     fn seal_and_count(&self) -> Result<()> {
         let rows = Rows::Core(&self.first);
+        // A file of 0.3 may have been damaged since its backup, so the older bytes come first.
+        let copies =
+            self.backups.as_deref().map(|directory| PartCopies::below(directory, self.first.cells().own()));
+        let places: Vec<&dyn Parts> =
+            copies.iter().map(|copies| copies as _).chain([&self.store as _]).collect();
         let mut all = Room::default();
         let mut unsealed = 0;
         rows.visit(|file| {
             ensure!(self.status.phase() != Phase::Draining, "the server stops");
             all.add(Room::of_file(file.bytes()));
-            let is_sealed = rows.seal(&file, &[&self.store]).map(|sealed| sealed.is_some());
+            let is_sealed = rows.seal(&file, &places).map(|sealed| sealed.is_some());
             unsealed += u64::from(!self.unless_unreadable(is_sealed)?);
             Ok(())
         })?;

@@ -14,7 +14,7 @@ use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
 use crate::clock::Timekeeper;
 use crate::dependencies::Dependencies;
-use crate::files::survey::FileStatus;
+use crate::files::status::FileStatus;
 use crate::line::problems::State;
 
 /// State of a running server.

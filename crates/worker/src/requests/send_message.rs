@@ -7,6 +7,7 @@ use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber};
 
+use crate::admission::overload::overload_refusal;
 use crate::admission::send_quota::consume_quota_in;
 use crate::answers::{after_commit, answer_caller, is_critical, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
@@ -45,6 +46,16 @@ pub(crate) fn decide_send(
     send: &SendMessage,
     mut lookups: DedupLookup,
 ) {
+    // The disk's reserve is only for deletions that remove something. The stream of another cell takes no refusal.
+    if cx.admission.read_only
+        && lookups.targets.is_empty()
+        && lookups.accepted.is_none()
+        && !send.body.attributes().removes.is_empty()
+        && TwinStream::behind(caller.session).is_none()
+        && let Some(refusal) = overload_refusal(cx)
+    {
+        return refuse(cx, caller, refusal, ChunkNumber::default());
+    }
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let now = cx.clocks.now;
     let state = vnodes.conversations.get_mut(slot);

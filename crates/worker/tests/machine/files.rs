@@ -335,7 +335,9 @@ fn files_are_removed_and_deleted_on_a_nearly_full_disk() {
     let long = removing(message(world.id(), "b", &"x".repeat(5_000)), &target);
     assert_eq!(world.send_as("a", long), Err(ErrorCode::StorageFull));
     let deletion = removing(message(world.id(), "b", "deletion"), &target);
-    world.send_as("a", deletion).unwrap();
+    assert_eq!(world.send_as("a", deletion.clone()).unwrap().seq, world.send_as("a", deletion).unwrap().seq);
+    let useless = removing(message(world.id(), "b", "deletion"), &target);
+    assert_eq!(world.send_as("a", useless), Err(ErrorCode::StorageFull));
     assert_eq!(world.collect_files(), [file(1), file(2)]);
     world.tell_all(|| Input::ReadOnly(false));
     world.upload("a", &direct("b"), 3, 2 * MIB).unwrap();

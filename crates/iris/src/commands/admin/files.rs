@@ -159,7 +159,8 @@ fn run_move(server: &ServerSelection, to: &Path) -> Result<()> {
     }
     if is_final {
         print_line!(
-            "Give all nodes the new [files], and start them. The old store is unchanged: empty it once the files open."
+            "Give all nodes the new [files], and start them. The old store is unchanged.\n\
+             Empty it only after `iris doctor --verify` has read the new one, and all regions that share it have moved."
         );
     } else {
         print_line!(
