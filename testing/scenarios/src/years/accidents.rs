@@ -10,7 +10,8 @@ use serde_json::json;
 use super::clock::{DAY_S, HOUR_S};
 use super::fault::Kind;
 use super::plan::{Damage, Draft, Engine, Meanwhile, Person, Setup, Store, picked};
-use super::server::{CONFIGURATION, TOKEN_SECRET};
+use super::server::TOKEN_SECRET;
+use super::small_disk::SmallDisk;
 use super::world::{KEEP_ALL, World};
 use super::{actions, judge};
 
@@ -102,14 +103,17 @@ pub(super) fn full_disk(world: &mut World, events: &[Meanwhile]) -> Result<()> {
     if world.server.setup.engine != Engine::Files {
         return Ok(());
     }
-    let file = world.server.file(CONFIGURATION);
-    let usual = fs::read_to_string(&file)?;
-    fs::write(&file, format!("{usual}[storage]\nreserve_bytes = {}\n", 1_u64 << 50))?;
-    actions::outage(world, 0)?;
+    world.stop()?;
+    let mut disk = SmallDisk::under(&world.server.file("state/data"))?;
+    world.server.namespace = Some(disk.namespace());
+    world.start()?;
+    disk.fill()?;
     judge::is_reported(world, "disk", "a full disk")?;
     go_on(world, events)?;
-    fs::write(&file, usual)?;
-    actions::outage(world, 0)
+    world.stop()?;
+    world.server.namespace = None;
+    disk.remove()?;
+    world.start()
 }
 
 pub(super) fn failing_bucket(world: &mut World, status: u16, events: &[Meanwhile]) -> Result<()> {

@@ -159,9 +159,18 @@ pub(super) fn rotate_master_key(world: &mut World) -> Result<()> {
     Ok(fs::remove_file(previous)?)
 }
 
-/// Begins a rotation of the data key, which goes on during the next steps.
-pub(super) fn rotate_data_key(world: &World) -> Result<()> {
-    world.server.run(&["admin", "keys", "rotate-data"]).map(drop)
+/// Begins a rotation of the data key, which goes on during the next steps. The one before has a day to end.
+pub(super) fn rotate_data_key(world: &mut World) -> Result<()> {
+    let command = ["admin", "keys", "rotate-data"];
+    for _ in 0..24 {
+        let output = world.server.try_run(&command)?;
+        if output.has_succeeded {
+            return Ok(());
+        }
+        ensure!(output.text.contains("is not finished"), "{}", output.text);
+        world.pass(HOUR_S)?;
+    }
+    world.server.run(&command).map(drop)
 }
 
 /// Imports the data into a server with another setup, which goes on with the same backup directory.

@@ -23,6 +23,7 @@ mod process;
 mod run;
 mod server;
 mod site;
+mod small_disk;
 mod world;
 
 use std::fs;

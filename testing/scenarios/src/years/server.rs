@@ -33,6 +33,8 @@ pub(super) struct Server {
     clock: Clock,
     pub(super) port: ReservedPort,
     admin_port: ReservedPort,
+    /// Id of a process whose mounts the server and its commands see.
+    pub(super) namespace: Option<u32>,
     process: Option<Process>,
 }
 
@@ -61,7 +63,7 @@ impl Server {
         );
         fs::write(directory.join(CONFIGURATION), configuration)?;
         fs::write(directory.join(LOG), "")?;
-        Ok(Self { directory, setup, store, program, clock, port, admin_port, process: None })
+        Ok(Self { directory, setup, store, program, clock, port, admin_port, namespace: None, process: None })
     }
 
     pub(super) fn file(&self, name: &str) -> PathBuf {
@@ -188,6 +190,12 @@ impl Server {
     fn spawn(&self, arguments: &[&str], output: File) -> Result<Process> {
         writeln!(self.open_log()?, "$ iris {}", arguments.join(" "))?;
         let mut command = self.clock.command(&self.program);
+        if let Some(process) = self.namespace {
+            command = self.clock.command("nsenter".as_ref());
+            command
+                .args(["--user", "--mount", "--preserve-credentials", "--target", &process.to_string()])
+                .arg(&self.program);
+        }
         command.args(arguments).arg("--config").arg(self.file(CONFIGURATION));
         Ok(Process(command.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output).spawn()?))
     }
