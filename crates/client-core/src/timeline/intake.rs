@@ -178,7 +178,7 @@ impl Transaction<'_> {
             let base = Offset(keys::number_at(&row.key, 0));
             if base > self.head.base {
                 // A restore is a batch of its own, because reads do not see the rows that it clears.
-                if last.is_none() {
+                if last.is_none() && self.set_items_aside() {
                     self.start_over(base);
                 }
                 return Progress::Until(last);
@@ -195,7 +195,7 @@ impl Transaction<'_> {
     /// Forgets all places, because the server was restored. Names stay with their deletions, and so do the times of expiry.
     fn start_over(&mut self, base: Offset) {
         self.head.base = base;
-        self.changes.cleared = vec![keys::ITEM, keys::STUB, keys::OWN];
+        self.changes.cleared = vec![keys::STUB, keys::OWN];
         self.change_all_chats(Chat::start_over);
     }
 

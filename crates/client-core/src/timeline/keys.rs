@@ -3,6 +3,7 @@
 //! ```text
 //! c · conversation 16                          the state of a conversation
 //! e · time 8 · conversation 16 · id 16 · from  a message that expires then
+//! f · conversation 16 · id 16 · from           an item from before a restore of the server
 //! h                                            the head
 //! i · conversation 16 · seq 8                  a message that is an item
 //! n · conversation 16 · id 16 · from           the place and the relations of a message
@@ -19,6 +20,7 @@ use crate::MessageName;
 
 pub(super) const CHAT: u8 = b'c';
 pub(super) const EXPIRY: u8 = b'e';
+const FORMER: u8 = b'f';
 pub(super) const HEAD: u8 = b'h';
 pub(super) const ITEM: u8 = b'i';
 const NAME: u8 = b'n';
@@ -63,6 +65,10 @@ pub(super) fn numbered(kind: u8, conversation: ConversationId, number: u64) -> B
 
 pub(super) fn name(name: &MessageName) -> Bytes {
     join(NAME, &[&name.conversation.0, &name.id.to_bytes(), name.from.as_bytes()])
+}
+
+pub(super) fn former(name: &MessageName) -> Bytes {
+    join(FORMER, &[&name.conversation.0, &name.id.to_bytes(), name.from.as_bytes()])
 }
 
 pub(super) fn expiry(at: Timestamp, name: &MessageName) -> Bytes {

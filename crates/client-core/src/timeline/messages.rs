@@ -30,6 +30,9 @@ impl Transaction<'_> {
         if before.is_expired {
             return self.erase(&name, seq, Some(&message));
         }
+        let is_former = before.place.is_some_and(|(base, _)| base != self.head.base);
+        let message = if is_former { self.meet_again(&name, &before, message) } else { Some(message) };
+        let Some(message) = message else { return }; // It is no item.
         let is_known = before.seq(self.head.base) == Some(seq);
         let may_be_occupied = is_known || self.chat(conversation).is_some_and(|chat| chat.has(seq));
         let occupant =
@@ -62,6 +65,7 @@ impl Transaction<'_> {
             Some(Content::Message { file, .. }) => file.map(|file| file.id),
             _ => None,
         };
+        self.delete(keys::former(name));
         self.changes.erased.push(ErasedMessage { name: name.clone(), seq, file });
     }
 
@@ -279,7 +283,7 @@ impl Transaction<'_> {
     }
 
     /// Stores the relations of a message, and its item if the device has one.
-    fn relations_changed(&mut self, name: &MessageName, mut named: Named) {
+    pub(super) fn relations_changed(&mut self, name: &MessageName, mut named: Named) {
         let seq = named.seq(self.head.base);
         let stored = seq.and_then(|seq| self.message(ITEM, name, seq));
         let message = stored.clone().or_else(|| self.message(STUB, name, seq?));

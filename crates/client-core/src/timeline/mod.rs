@@ -19,6 +19,7 @@ mod fetch;
 mod fetcher;
 mod fields;
 mod fold;
+mod former;
 mod intake;
 mod item;
 mod jobs;

@@ -338,6 +338,22 @@ fn restore_neither_prolongs_a_message_nor_hides_its_kept_body_from_erasure() {
 }
 
 #[test]
+fn restore_keeps_the_messages_and_edits_that_a_later_retention_has_made_stubs() {
+    for (days, expected) in [(29, "(removed)"), (31, "edited")] {
+        let mut all = vec![text(1, "first"), edit(2, "alice", 1, "edited")];
+        all.extend((3..3 + iris_types::limits::TIMELINE_BATCH_ROWS as u64).map(|seq| text(seq, "lost")));
+        let mut device = Device::with(&all);
+        device.pass(days * 24 * HOUR_MS);
+        assert!(device.core.start_over(iris_types::ErrorCode::CursorInvalid.into(), device.now));
+        device.receive(&[stub(&all[0]), stub(&all[1])]);
+        assert_eq!(device.lines(), [expected]);
+        let deletion = content(9_999, "alice", &Content::Deletion { target: target(1) });
+        device.receive(&[InboxMessage { seq: Seq(3), ..deletion }]);
+        assert!(!device.has("first") && !device.has("edited"));
+    }
+}
+
+#[test]
 fn wall_clock_hides_a_message_but_only_two_clocks_erase_it() {
     let mut device = Device::with(&[disappearing(1, "secret")]);
     assert_eq!(device.lines(), ["secret"]);
