@@ -459,6 +459,8 @@ console-sign-out-everywhere = Sign-out everywhere
 console-new-owner-of-group = New owner of a group
 console-change-of-limits = Change of limits
 console-backup = Backup
+console-confirm-clock = Confirmation of the clock
+console-take-over = Take-over of files and backups
 console-revocation-of-token = Revocation of a token
 console-rotation-of-key = Rotation of a key
 console-change-of-cluster = Change of the cluster
@@ -536,6 +538,25 @@ console-loading = Loading
 console-overview = Overview
 console-users = Users
 console-groups = Groups
+console-files = Files
+console-files-about = The room that pictures and other files take on the server, by sender.
+console-files-age = Age of the files
+console-files-all = All files
+console-files-older = Older than { $days } days
+console-files-none = There are no such files.
+console-files-room =
+    { $count ->
+        [one] { $size } in { $count } file
+       *[other] { $size } in { $count } files
+    }
+console-files-total = Together: { $room }
+console-files-remove = Remove
+console-files-remove-of = Remove the files of { $user }
+console-files-question = Remove the files of { $name }?
+console-files-warning = This removes { $room }, sent before { $date }, from all chats. The messages stay, but nobody can download these files any more. You cannot undo this.
+console-files-for-ever = Remove for ever
+console-files-removed = Removed: { $room }
+console-files-removal = Removal of files
 console-chats = Chats
 console-go-to-chats = Go to the chats
 console-sign-in-first = Sign in first

@@ -80,7 +80,7 @@ async function refusalOf(response) {
     const { status, headers } = response;
     const { error, message } = (await response.json().catch(() => ({})));
     if (error === 'no_part')
-        return new IrisError('file_damaged', 'the server lacks a part of the file: ask its sender to send it again');
+        return new IrisError('file_gone', 'the server lacks a part of the file: ask its sender to send it again');
     // After 401 the next attempt has a new ticket. The others come from a busy server, or from a proxy while it restarts.
     const isTemporary = [401, 408, 429, 502, 503, 504].includes(status);
     const retryAfterMs = Math.min(1_000 * Number(headers.get('Retry-After')) || 0, FILE_RETRY_MS_MAX);
