@@ -103,7 +103,9 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
 async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
     let mut working = JoinSet::new();
     let mut summaries = tokio::time::interval(SUMMARY);
+    summaries.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Skip);
     let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
+    samples.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Skip);
     let version_1 = routes::router(&service);
     let version_2 = v2::router(&service);
     let mut watching = Box::pin(Provider::watch_all(&service.providers));

@@ -290,7 +290,9 @@ async fn run_until_stopped(
 ) -> Result<()> {
     let mut tasks = std::pin::pin!(tasks);
     let mut summaries = tokio::time::interval(SUMMARY);
+    summaries.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Skip);
     let mut reminders = tokio::time::interval(REMINDER);
+    reminders.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Skip);
     loop {
         tokio::select! {
             biased;

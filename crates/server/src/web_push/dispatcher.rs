@@ -61,6 +61,7 @@ impl Dispatcher {
     /// Works until the cores are dropped. An error means that a task has panicked.
     pub(super) async fn run(mut self, mut queued: mpsc::Receiver<NotificationWork>) -> Result<()> {
         let mut summaries = tokio::time::interval(SUMMARY);
+        summaries.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Skip);
         loop {
             let pause = self.select_due();
             tokio::select! {
