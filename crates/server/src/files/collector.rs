@@ -52,6 +52,9 @@ pub(crate) trait Ownership {
     /// Reads the notes in the store. Returns `None` if this server may not delete there now.
     async fn owned(&self) -> Result<Option<Owned>>;
 
+    /// Reads the notes, and returns `true` for the owner, even if it has started too recently to delete.
+    async fn is_owner(&self) -> Result<bool>;
+
     /// Waits until an operator makes this server the owner.
     async fn taken_over(&self);
 
@@ -173,7 +176,7 @@ impl<O: Ownership> Collector<O> {
             Some(owner) => owner == format!("{}\n", self.cluster),
             None => has_rows,
         };
-        if is_ours && self.ownership.owned().await?.is_some() {
+        if is_ours && self.ownership.is_owner().await? {
             self.store.set_owner(owner_text(&self.cluster.to_string())).await?;
         }
         Ok(())
@@ -319,6 +322,10 @@ mod tests {
 
         async fn found_no_rows(&self) -> Result<()> {
             Ok(())
+        }
+
+        async fn is_owner(&self) -> Result<bool> {
+            Ok(*self == Self::Owner)
         }
 
         async fn taken_over(&self) {}

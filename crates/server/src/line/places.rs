@@ -238,6 +238,11 @@ impl Ownership for Arc<Places> {
         Ok(())
     }
 
+    async fn is_owner(&self) -> Result<bool> {
+        let state = self.ask(&PlaceName::Files, Task::Glance, FILE_STORE_MS_MAX).await?;
+        Ok(state == State::Known(Standing::Owner))
+    }
+
     async fn taken_over(&self) {
         self.taken_over.notified().await;
     }
