@@ -79,7 +79,10 @@ impl Device {
         let _ = self.input.write_all(line.as_bytes());
         self.wait_for(&format!("answer to {name}"), |event| match event.name.as_str() {
             "transfer" | "send_waits" => false,
-            "error" if event.fields.get("ref").is_none() => event.fields.get("id").is_none(),
+            "error" if event.fields.get("ref").is_none() => {
+                // An error about a conversation is that of an earlier message.
+                ["id", "to", "with", "group"].iter().all(|key| event.fields.get(key).is_none())
+            }
             _ => event.fields["ref"] == reference,
         })
     }
