@@ -61,7 +61,8 @@ struct LoggedInUser {
     secret: SecretStatus,
     state: LoginState,
     /// Users whose presence the connection watches.
-    watched: Box<[PresenceTarget]>,
+    #[allow(clippy::box_collection, reason = "one word, because each connection has it")]
+    watched: Option<Box<Vec<PresenceTarget>>>,
     /// Time at which the token expires, converted to the monotonic clock at the login. It closes the connection in time
     /// even if the system's clock is set back.
     expires_by: Monotonic,
@@ -189,7 +190,7 @@ impl EdgeMachine {
             token: login.token,
             logged_in_at,
             acknowledged: self.connection.acknowledged(),
-            watched: login.watched.to_vec(),
+            watched: login.watched.as_deref().cloned().unwrap_or_default(),
         };
         Some(ToCore::Register { session: self.session, registration })
     }
@@ -314,7 +315,7 @@ impl EdgeMachine {
             token: login.token,
             secret,
             state: LoginState::Pending(Box::new(login.clone()), 0),
-            watched: Box::default(),
+            watched: None,
             expires_by: now.monotonic.plus_millis(expires_in_ms),
         });
         ToCore::Attach { session: self.session, login }
@@ -327,7 +328,7 @@ impl EdgeMachine {
             return None;
         }
         if let Request::Watch(watched) = &request {
-            login.watched = watched.clone().into();
+            login.watched = (!watched.is_empty()).then(|| Box::new(watched.clone()));
         }
         let (user, device) = (login.user.clone(), login.device.clone());
         let is_bulk = self.requests_in_flight() >= DEFERRABLE_REQUESTS_MIN;
