@@ -5,7 +5,6 @@ use std::process::Command;
 
 use super::bucket::Bucket;
 use super::device::Device;
-use super::seaweedfs::SeaweedFs;
 use super::{download, start, wait_until_left};
 use crate::backup::{command, done, refusal};
 use crate::support::pages::{page, wait_until};
@@ -118,17 +117,22 @@ fn restore_ignores_the_backups_and_revocations_of_a_copy_and_keeps_those_of_a_re
 }
 
 #[test]
-fn rehearsal_writes_nothing_and_a_copy_deletes_in_a_real_bucket_only_after_its_take_over() {
+fn rehearsal_writes_nothing_and_a_copy_deletes_only_after_its_take_over() {
     let folder = tempfile::tempdir().unwrap();
-    let service = SeaweedFs::start(folder.path());
-    let mut site = Site::new(folder.path(), service.new_bucket("iris"));
+    let bucket = Bucket::start(folder.path());
+    rehearse_and_take_over(folder.path(), bucket.section(), &|| format!("{:?}", bucket.state().objects));
+}
+
+/// Lets a rehearsal and then a plain copy share the bucket in `section`. `stored` describes all its objects.
+pub(super) fn rehearse_and_take_over(folder: &Path, section: String, stored: &dyn Fn() -> String) {
+    let mut site = Site::new(folder, section);
     let deleted = Device::log_in(&site.real, "alice").send_file("bob", 0xa3, b"third");
     site.back_up(&site.real);
-    // The first note may still wait for the new service.
+    // The first note may still wait for a new service.
     done(&site.real, &["admin", "take-over", "--yes"]);
     let shared = || {
         let listing = Command::new("ls").args(["-lR", "--full-time", &site.backups]).output().unwrap().stdout;
-        (service.objects("iris"), String::from_utf8(listing).unwrap())
+        (stored(), String::from_utf8(listing).unwrap())
     };
     let before = shared();
     let (mut rehearsal, _) = site.restore("rehearsal", &["--rehearsal"]);
@@ -151,7 +155,7 @@ fn rehearsal_writes_nothing_and_a_copy_deletes_in_a_real_bucket_only_after_its_t
     wait_until(has_collected);
     assert_eq!(download(&site.real, 0xa3), b"third");
     done(&copy, &["admin", "take-over", "--yes"]);
-    wait_until_left(&|| service.objects("iris"), [true, true, false]);
+    wait_until_left(stored, [true, true, false]);
     restart(&mut site.real);
     assert!(problems(&site.real).contains("has taken over the file store"));
     assert_eq!(Device::log_in(&site.real, "alice").create("bob", 9, 1).unwrap().put(0, b"x"), 503);

@@ -37,6 +37,15 @@ fn server_starts_and_texts_flow_while_the_store_is_down() {
 }
 
 #[test]
+fn rehearsal_writes_nothing_and_a_copy_deletes_only_after_its_take_over() {
+    let folder = tempfile::tempdir().unwrap();
+    let service = SeaweedFs::start(folder.path());
+    super::copies::rehearse_and_take_over(folder.path(), service.new_bucket("iris"), &|| {
+        service.objects("iris")
+    });
+}
+
+#[test]
 fn advice_about_the_bucket_helps() {
     let folder = tempfile::tempdir().unwrap();
     let mut service = SeaweedFs::start(folder.path());
