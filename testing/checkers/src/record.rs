@@ -375,8 +375,8 @@ pub enum Observation {
     Left { conversation: Conversation, seq: u64, message: Message },
     /// A message has arrived at the worker that decides about it.
     Arrived { message: Message },
-    /// The message that has just arrived is a small deletion, which may use the reserve of the disk.
-    DeletionArrived { message: Message },
+    /// The message that is about to be `Durable` is small and removes another one, so it may use the reserve of the disk.
+    SmallDeletion { message: Message },
     /// The server has answered a best-effort message with Accepted. The message may be lost all the same.
     Accepted { message: Message },
     /// The server has entered read-only mode (`on`) or left it.

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use iris_checkers::Observation;
+use iris_server_limits::RESERVE_DELETION_BYTES_MAX;
 use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 use iris_types::{CellId, ChunkId, LogId, Position};
 use iris_vnode::{ChunkReader, Event};
@@ -97,6 +98,12 @@ impl ObservedChunk {
             let conversation = recorder.conversation(event.conversation);
             let message = recorder.message(event.authorship.user(), event.id);
             recorder.removals.note_durable(conversation, message, &event, recorder.recording.records.len());
+            // The stored deletion names only the messages that it has removed.
+            if !event.body.attributes().removes.is_empty()
+                && event.body.bytes().len() <= RESERVE_DELETION_BYTES_MAX
+            {
+                recorder.observe(Observation::SmallDeletion { message });
+            }
             let (vnode, epoch, seq) = (u32::from(cell.0) << 16 | u32::from(vnode.0), epoch.0, event.seq.0);
             recorder.observe(Observation::Durable {
                 log,

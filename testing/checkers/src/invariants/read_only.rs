@@ -1,6 +1,6 @@
-//! I27: in read-only mode no new message is accepted except small deletions, and reads work. Read-only mode begins before a
-//! write fails, and ends by itself when there is space again. This needs the observations `ReadOnly`, `Full`, `Arrived`,
-//! `DeletionArrived`, `Durable`, `ReadRefused` and `Converged`.
+//! I27: in read-only mode no new message is accepted except small deletions that remove something, and reads work. Read-only
+//! mode begins before a write fails, and ends by itself when there is space again. This needs the observations `ReadOnly`, `Full`,
+//! `Arrived`, `SmallDeletion`, `Durable`, `ReadRefused` and `Converged`.
 
 use crate::index::Index;
 use crate::record::{Fact, Observation};
@@ -36,7 +36,7 @@ pub(super) fn check(index: &Index<'_>, findings: &mut Findings) {
                     arrival.take(on, number);
                 }
             }
-            Observation::DeletionArrived { message } => {
+            Observation::SmallDeletion { message } => {
                 if let Some(arrival) = arrivals.get_mut(message.index()) {
                     *arrival = ArrivalMode::InNormalMode;
                 }

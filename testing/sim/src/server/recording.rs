@@ -1,7 +1,6 @@
 //! Records requests that the server has received and answers that it has sent.
 
 use iris_checkers::Observation;
-use iris_server_limits::RESERVE_DELETION_BYTES_MAX;
 use iris_types::request::{Access, Answer, AnswerKind, ConnectionId, Request, RequestId, SendMessage};
 use iris_types::{ChangeGroup, CreateGroup, ErrorCode, InboxItem, UserId};
 use iris_worker::Input;
@@ -18,12 +17,6 @@ impl World {
         {
             let message = self.recorder.message(user, *id);
             self.recorder.observe(Observation::Arrived { message });
-            if let Request::SendMessage(SendMessage { body, .. }) = request
-                && !body.attributes().removes.is_empty()
-                && body.bytes().len() <= RESERVE_DELETION_BYTES_MAX
-            {
-                self.recorder.observe(Observation::DeletionArrived { message });
-            }
             if let Some(process) = &mut self.server.process {
                 process.authors.insert(*session, user.clone());
             }
