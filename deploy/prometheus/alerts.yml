@@ -274,3 +274,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: the standby core would not take its region over; /readyz says why"
+      - alert: IrisWebhookFails
+        expr: sum without (state) (iris_gateway_webhooks{state!="ok"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: a webhook of the gateway delivers no events; GET /api/v2/webhooks says why"

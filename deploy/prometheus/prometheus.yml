@@ -13,3 +13,7 @@ scrape_configs:
   # - job_name: iris-probe
   #   static_configs:
   #     - targets: ["127.0.0.1:7481"]
+  # With `iris gateway`:
+  # - job_name: iris-gateway
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7446"]

@@ -138,3 +138,20 @@ tests:
         exp_alerts:
           - exp_labels: { job: iris, instance: a, severity: warning }
             exp_annotations: { summary: "a: removed messages have waited more than 5 days for their purge" }
+
+  - name: a webhook alerts if it goes on failing, in whatever state
+    interval: 1m
+    input_series:
+      - series: iris_gateway_webhooks{instance="a", state="ok"}
+        values: 1x40
+      - series: iris_gateway_webhooks{instance="a", state="retrying"}
+        values: 1x5 0x5 1x10 0x20
+      - series: iris_gateway_webhooks{instance="a", state="paused"}
+        values: 0x22 1x20
+    alert_rule_test:
+      - { alertname: IrisWebhookFails, eval_time: 20m, exp_alerts: [] }
+      - alertname: IrisWebhookFails
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { instance: a, severity: warning }
+            exp_annotations: { summary: "a: a webhook of the gateway delivers no events; GET /api/v2/webhooks says why" }

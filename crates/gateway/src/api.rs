@@ -55,6 +55,7 @@ pub(crate) fn router(service: Service) -> Router {
     router
         .route("/api/v2/openapi.json", get(describe))
         .route("/readyz", get(health::read_readiness))
+        .route("/metrics", get(health::read_metrics))
         .fallback(async || {
             Problem::not_found("The gateway has no such request. /api/v2/openapi.json lists all.")
         })

@@ -1,4 +1,4 @@
-//! `/readyz`, which needs no token.
+//! `/readyz` and `/metrics`, which need no token, and so name no webhook.
 
 use std::sync::Arc;
 
@@ -6,6 +6,8 @@ use axum::extract::State;
 use axum::http::StatusCode;
 
 use super::service::Service;
+use super::webhooks::{self, STATES};
+use crate::problem::Problem;
 
 pub(super) async fn read_readiness(State(service): State<Arc<Service>>) -> (StatusCode, &'static str) {
     let status = *service.device.status.borrow();
@@ -22,4 +24,18 @@ pub(super) async fn read_readiness(State(service): State<Arc<Service>>) -> (Stat
         return (StatusCode::OK, "ready\n");
     };
     (StatusCode::SERVICE_UNAVAILABLE, obstacle)
+}
+
+/// Returns the number of webhooks in each state, in the text format of Prometheus.
+pub(super) async fn read_metrics(State(service): State<Arc<Service>>) -> Result<String, Problem> {
+    let states = webhooks::states(&service)?;
+    let mut lines = vec![
+        "# HELP iris_gateway_webhooks Outgoing webhooks in each state.\n".to_owned(),
+        "# TYPE iris_gateway_webhooks gauge\n".to_owned(),
+    ];
+    for state in STATES {
+        let count = states.iter().filter(|found| **found == state).count();
+        lines.push(format!("iris_gateway_webhooks{{state=\"{state}\"}} {count}\n"));
+    }
+    Ok(lines.concat())
 }

@@ -20,6 +20,9 @@ use crate::store::journal;
 use crate::store::progress::{self, EventName, Failure, Progress};
 use crate::webhooks::WebhookHandle;
 
+/// All results of [`state_of`].
+pub(super) const STATES: [&str; 4] = ["ok", "retrying", "stuck", "paused"];
+
 #[derive(Serialize, ToSchema)]
 struct WebhookList {
     items: Vec<WebhookStatus>,
@@ -150,6 +153,11 @@ async fn skip_event(
         return Err(Problem::new(StatusCode::CONFLICT, "not_next", detail).naming(Some("cursor")));
     }
     Ok(Json(status(&service, handle)?))
+}
+
+/// Returns the state of each webhook.
+pub(super) fn states(service: &Service) -> anyhow::Result<Vec<&'static str>> {
+    service.webhooks.iter().map(|handle| Ok(status(service, handle)?.state)).collect()
 }
 
 fn find<'a>(service: &'a Service, path: &Path) -> Result<&'a WebhookHandle, Problem> {

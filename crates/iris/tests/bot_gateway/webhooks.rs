@@ -136,6 +136,10 @@ fn event_is_retried_paused_skipped_and_replayed_in_order() {
 
     let two = next().answer("410 Gone");
     wait_until(|| status(&gateway)["state"] == "paused");
+    let metrics = gateway.get("/metrics").body;
+    for line in ["iris_gateway_webhooks{state=\"ok\"} 0\n", "iris_gateway_webhooks{state=\"paused\"} 1\n"] {
+        assert!(metrics.contains(line), "{metrics}");
+    }
     gateway.restart();
     let paused = status(&gateway);
     assert_eq!([&paused["state"], &paused["failure"]["event"]["cursor"]], [&json!("paused"), &two["cursor"]]);
