@@ -10,7 +10,7 @@ use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Times
 
 use super::lost_message::{LossCause, LostMessage};
 use super::stored;
-use crate::content::{Content, Draft, show};
+use crate::content::{Content, ContentError, Draft, show};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
@@ -152,6 +152,9 @@ impl ClientCore {
                 self.journal.messages.remove(number, &mut self.outputs);
             }
             ErrorCode::IdTooOld | ErrorCode::Expired => self.give_up_repeat(number, LossCause::TooOld),
+            _ if ContentError::of_refusal(code.into()) == Some(ContentError::UploadGone) => {
+                self.give_up_repeat(number, LossCause::UploadGone);
+            }
             _ => self.give_up_repeat(number, LossCause::Refused),
         }
     }

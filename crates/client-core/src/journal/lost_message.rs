@@ -31,11 +31,13 @@ pub enum LossCause {
     /// The server has lost the group, the user's place in it or the recipient, or refuses the message for another reason.
     #[error("the server no longer accepts it in this chat")]
     Refused,
+    #[error("the server has lost its file, too: send the file again")]
+    UploadGone,
 }
 
 impl LossCause {
     /// The causes in the order of their stored numbers.
-    pub(super) const ALL: [Self; 3] = [Self::TooOld, Self::ReadersChanged, Self::Refused];
+    pub(super) const ALL: [Self; 4] = [Self::TooOld, Self::ReadersChanged, Self::Refused, Self::UploadGone];
 
     /// Returns the name that this cause has in JSON.
     #[must_use]
@@ -44,6 +46,7 @@ impl LossCause {
             Self::TooOld => "too_old",
             Self::ReadersChanged => "readers_changed",
             Self::Refused => "refused",
+            Self::UploadGone => "upload_gone",
         }
     }
 }

@@ -1,12 +1,16 @@
 //! Senders repair a restore of the server from their journals.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, LossCause, LostMessage, NewGroup, Notice, Query};
+use iris_client_core::{
+    ClientEvent, Draft, EncryptionQuery, LossCause, LostMessage, NewGroup, Notice, Query,
+};
 use iris_protocol::Versions;
 use iris_types::limits::{JOURNAL_ENTRY_WAIT_MS, JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX};
-use iris_types::{ConversationId, GroupChange, GroupDescription, GroupTitle, Policy, Seq};
+use iris_types::{ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Seq};
 
 use super::account::{add, at_each_store, copy_of};
 use super::chat::*;
+use super::content::{send, world_with_timelines};
+use crate::content::seal;
 use crate::world::{World, message, user};
 
 const ALICE: usize = 0;
@@ -165,6 +169,24 @@ fn message_is_not_repeated_for_a_new_member_or_into_a_lost_group() {
         assert_eq!(*second, ("in a lost group".to_owned(), LossCause::Refused));
         assert_eq!(*first, ("before dave".to_owned(), LossCause::ReadersChanged));
         assert!(world.devices[BOB].core.is_idle());
+    }
+}
+
+#[test]
+fn message_whose_upload_is_lost_says_so() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    say(&mut world, ALICE, &to("bob"), "before");
+    let backup = world.server.clone();
+    let file = Draft::message("menu", None, Some(seal(b"menu").0)).unwrap();
+    send(&mut world, ALICE, &to("bob"), file);
+    world.turn_off(ALICE);
+    world.restore_server(backup);
+    world.calm();
+    world.server.refuse_sends.push_back(Some(ErrorCode::InvalidBody.into()));
+    for _ in 0..2 {
+        world.restart(ALICE);
+        world.calm();
+        assert_eq!(causes(&world, ALICE), [("menu".to_owned(), LossCause::UploadGone)]);
     }
 }
 
