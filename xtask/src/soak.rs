@@ -13,10 +13,11 @@ use crate::tier::Tier;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 10] = [
+pub(crate) const SCENARIOS: [&str; 11] = [
     "backup",
     "cluster",
     "crash",
+    "files",
     "fill",
     "gateway",
     "hot-recipient",

@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | gateway | moves | regions | soak | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | files | fill | gateway | moves | regions | soak | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and `iris-checkers` verifies what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -59,6 +59,7 @@ fn run(scenario: Scenario) -> Result<()> {
             options.load.program = Some(iris);
             crash::run(&options.load, options.kills)
         }
+        Scenario::Files(options) => years::many_files::run(&options, &iris),
         Scenario::Fill(options::Fill { mut load, senders, recipients, messages, pairs }) => {
             load.program = Some(iris);
             let options = fill::Fill { load, senders, recipients, messages, pairs };

@@ -20,6 +20,8 @@ pub(crate) enum Scenario {
     Cluster(Cluster),
     /// Kill a server repeatedly under load, and check that no message is lost, duplicated or out of order
     Crash(Crash),
+    /// Measure how the cost of a backup and of a verification grows with the number of files
+    Files(crate::years::many_files::Options),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
     Fill(Fill),
     /// Measure `iris gateway`: its rate against `iris chat --json`, and its memory and start time with many groups

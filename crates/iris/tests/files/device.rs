@@ -17,8 +17,6 @@ pub(super) struct Device {
     browser: Browser<TcpStream>,
     address: String,
     requests: u32,
-    /// Gives files other ids, for a test that needs more than 256.
-    pub(super) series: u8,
 }
 
 /// A ticket, and where to use it.
@@ -36,6 +34,10 @@ pub(super) fn contents(size: usize) -> Vec<u8> {
     bytes
 }
 
+fn file(number: u8) -> FileId {
+    FileId::from_bytes([number; 16])
+}
+
 fn target(name: &str) -> Target {
     UserId::new(name).unwrap().into()
 }
@@ -46,19 +48,16 @@ impl Device {
         let arguments = ["token", "--user", user, "--device", "browser", "--dir"];
         let (_, token, _) = run(iris().args(arguments).arg(server.directory()));
         let browser = Browser::open(plain(&address), &address, "http", token.trim());
-        Self { browser, address, requests: 0, series: 0 }
+        Self { browser, address, requests: 0 }
     }
 
     pub(super) fn create(&mut self, to: &str, number: u8, size: usize) -> Result<Transfer, FileRefusal> {
-        let create = CreateFile { target: target(to), file: self.file(number), size: size as u64 };
+        let create = CreateFile { target: target(to), file: file(number), size: size as u64 };
         self.transfer(number, KeyRequest::CreateFile(create))
     }
 
     pub(super) fn open(&mut self, with: &str, number: u8) -> Result<Transfer, FileRefusal> {
-        self.transfer(
-            number,
-            KeyRequest::OpenFile(OpenFile { target: target(with), file: self.file(number) }),
-        )
+        self.transfer(number, KeyRequest::OpenFile(OpenFile { target: target(with), file: file(number) }))
     }
 
     /// Uploads a file and sends its message.
@@ -69,7 +68,7 @@ impl Device {
 
     pub(super) fn send_message_of(&mut self, to: &str, number: u8) -> Sent {
         let mut attributes = Attributes::new();
-        attributes.file = Some(self.file(number));
+        attributes.file = Some(file(number));
         self.send(to, attributes)
     }
 
@@ -90,12 +89,6 @@ impl Device {
         }
     }
 
-    fn file(&self, number: u8) -> FileId {
-        let mut bytes = [number; 16];
-        bytes[0] ^= self.series;
-        FileId::from_bytes(bytes)
-    }
-
     fn transfer(&mut self, number: u8, request: KeyRequest) -> Result<Transfer, FileRefusal> {
         let event = self.ask(&Request::Keys(request));
         let ClientEvent::Answered { answer: Answer::Keys(KeyAnswer::File(result)), .. } = event else {
@@ -103,7 +96,7 @@ impl Device {
         };
         let FileTicket { size, ticket } = result?;
         let size = usize::try_from(size).unwrap();
-        Ok(Transfer { address: self.address.clone(), file: self.file(number), ticket, size })
+        Ok(Transfer { address: self.address.clone(), file: file(number), ticket, size })
     }
 
     fn ask(&mut self, request: &Request) -> ClientEvent {

@@ -12,7 +12,6 @@ mod copies;
 mod device;
 mod faults;
 mod s3;
-mod scale;
 mod seaweedfs;
 mod upkeep;
 

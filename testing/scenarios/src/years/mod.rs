@@ -4,6 +4,7 @@
 //! - [`ledger`] knows what has to exist and what has to be gone, except for an [`allowance`]. [`judge`] looks for a [`fault`].
 //! - [`world`] holds the [`site`] with each [`server`] and [`bucket`], the [`backups`], and the [`people`] with each [`device`].
 //! - [`clock`] moves the time of each [`process`].
+//! - [`many_files`] is a benchmark on the same parts.
 
 mod accidents;
 mod actions;
@@ -17,6 +18,7 @@ mod fault;
 mod files;
 mod judge;
 mod ledger;
+pub(crate) mod many_files;
 mod people;
 mod plan;
 mod process;

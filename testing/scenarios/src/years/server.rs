@@ -15,7 +15,7 @@ use rustix::process::Signal;
 use super::bucket::objects_in;
 use super::clock::{Clock, PATIENCE, poll};
 use super::plan::Setup;
-use super::process::Process;
+use super::process::{Cost, Process};
 
 pub(super) const CONFIGURATION: &str = "iris.toml";
 pub(super) const MASTER_KEY: &str = "master.key";
@@ -141,6 +141,13 @@ impl Server {
         let output = self.try_run(arguments)?;
         ensure!(output.has_succeeded, "`iris {}` has failed: {}", arguments.join(" "), output.text.trim());
         Ok(output.text)
+    }
+
+    /// Runs a command, and returns its cost and its output.
+    pub(super) fn measure(&self, arguments: &[&str]) -> Result<(Cost, String)> {
+        let file = self.file("command.log");
+        let cost = self.spawn(arguments, File::create(&file)?)?.measure()?;
+        Ok((cost, fs::read_to_string(file)?))
     }
 
     /// Returns a token that is dated by the server's clock, like that of a browser.
