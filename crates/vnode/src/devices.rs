@@ -133,7 +133,7 @@ impl Devices {
 
     /// Corrects dates that were stored while the server's clock was ahead. Otherwise they would be in the future.
     pub(crate) fn correct_dates(&mut self, times: Times) {
-        times.correct(&mut self.revoked_before, TOKEN_AHEAD_MS_MAX);
+        times.correct_revocation(&mut self.revoked_before, TOKEN_AHEAD_MS_MAX);
         for device in &mut self.list {
             for date in [&mut device.registered_at, &mut device.last_login, &mut device.last_seen] {
                 times.correct(date, 0);

@@ -9,11 +9,10 @@ use crate::{ChunkNumber, Times, UserState, attach};
 /// Revokes all tokens of the user that were issued up to now. Tokens may be dated up to [`TOKEN_AHEAD_MS_MAX`] in the
 /// future, because the clock of their issuer may be ahead. Those are revoked, too.
 pub fn revoke_user(state: &mut UserState, user: &UserId, times: Times, chunk: ChunkNumber) -> Event {
-    let now = times.now;
     let devices = state.devices.get_or_insert_default();
     devices.correct_dates(times);
-    devices.revoked_before = devices.revoked_before.max(now.plus_millis(TOKEN_AHEAD_MS_MAX));
-    attach::devices_event(state, user, now, chunk)
+    devices.revoked_before = devices.revoked_before.max(times.latest().plus_millis(TOKEN_AHEAD_MS_MAX));
+    attach::devices_event(state, user, times.now, chunk)
 }
 
 /// Revokes the token with the id `token`, and returns the event that stores this. `expires_at` is the token's expiry.

@@ -60,9 +60,11 @@ impl RevokedDevices {
 
     /// Corrects dates that were stored while the server's clock was ahead. Returns `true` if there were any.
     pub(crate) fn correct_dates(&mut self, times: Times) -> bool {
-        let wrong =
-            self.list.iter_mut().filter_map(|revoked| times.correct(&mut revoked.at, 0).then_some(()));
-        wrong.count() > 0
+        let mut was_wrong = false;
+        for revoked in &mut self.list {
+            was_wrong |= times.correct_revocation(&mut revoked.at, 0);
+        }
+        was_wrong
     }
 
     #[must_use]

@@ -38,4 +38,16 @@ impl Times {
         }
         is_wrong
     }
+
+    /// Does the same as [`Self::correct`] for the date of a revocation, but not while the clock has jumped back and may be
+    /// the wrong one. Tokens that the revocation covers would be valid again once the clock is right.
+    pub(crate) fn correct_revocation(&self, date: &mut Timestamp, ahead_ms: u64) -> bool {
+        self.latest() == self.now && self.correct(date, ahead_ms)
+    }
+
+    /// Returns the latest time that it may be. A revocation has to cover the tokens up to that.
+    #[must_use]
+    pub fn latest(&self) -> Timestamp {
+        self.now.max(self.expected)
+    }
 }

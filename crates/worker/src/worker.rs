@@ -163,7 +163,7 @@ impl Worker {
             Input::Restores(mark) => follow_mark(vnodes, cx, mark),
             Input::FileQuota(quota) => cx.config.limits.file_quota = quota,
             Input::Format(format) => cx.format = cx.format.max(format),
-            Input::Clock(clock) => cx.clocks.settled_clock = clock,
+            Input::Clock(clock) => cx.clocks.replace_settled(clock),
             Input::Retention(days) => {
                 cx.removal.set_retention(days, mono);
                 self.storage.purges.follow_retention(days);

@@ -299,3 +299,26 @@ fn repeated_revocation_holds_and_locks_nobody_out_if_either_clock_was_wrong_by_a
         }
     }
 }
+
+#[test]
+fn clock_that_is_a_year_behind_undoes_no_revocation_from_before_or_meanwhile() {
+    let start = Timestamp(NOW - YEAR_MS - 10_000);
+    let behind =
+        Times { expected: Timestamp(NOW), started_at: start, set_back_at: start, ..times(NOW - YEAR_MS) };
+    for revoked_at in [times(NOW), behind] {
+        let mut state = state();
+        revoke_tokens::revoke_user(&mut state, &user("a"), revoked_at, ChunkNumber(2));
+        for times in [behind, times(NOW + 5_000)] {
+            let login = Login { at: times.now, ..login() };
+            let decided = attach::decide(
+                &mut state,
+                &login,
+                &Nonces::default(),
+                |_| false,
+                times,
+                Some(ChunkNumber(3)),
+            );
+            assert_eq!(decided.err(), Some(ErrorCode::TokenRevoked));
+        }
+    }
+}
