@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use iris_server_limits::{ISOLATIONS_MAX, ISOLATIONS_READ_MS};
-use iris_store::{Engine, StoreError};
+use iris_store::{Engine, StoreError, Value};
 use iris_worker::{Isolation, Lift, Revocation};
 
 use crate::CoreState;
@@ -18,6 +18,8 @@ use crate::event::Event;
 /// Key prefix of the registers in which a restore stores the revocations made after its backup. A core refuses the
 /// users that they name, until the revocations are repeated and removed from the registers.
 pub const REVOCATIONS_TO_REPEAT: &str = "revocations/";
+/// The same for the writes to device lists. Earlier versions do not read these registers.
+pub const KEY_WRITES_TO_REPEAT: &str = "restored/keys/";
 
 /// Callback that receives the isolations that were read or lifted, or the error of the store. It is dropped without
 /// being called if the core stops first.
@@ -125,10 +127,20 @@ impl Isolations {
     }
 }
 
+/// Returns the registers with revocations and writes to repeat, in their order.
+///
+/// # Errors
+/// Any [`StoreError`].
+pub fn registers_to_repeat(engine: &Engine) -> Result<Vec<(String, Value)>, StoreError> {
+    let mut registers = engine.registers.scan(REVOCATIONS_TO_REPEAT)?;
+    registers.extend(engine.registers.scan(KEY_WRITES_TO_REPEAT)?);
+    Ok(registers)
+}
+
 /// Returns an isolation for each user who has a revocation that a restore has undone and that is not repeated yet.
 fn awaiting_revocation(engine: &Engine) -> Result<BTreeSet<Isolation>, StoreError> {
     let mut isolations = BTreeSet::new();
-    for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
+    for (key, value) in registers_to_repeat(engine)? {
         let revocations = Revocation::decode_all(value.bytes)
             .map_err(|error| StoreError::Corrupt { what: format!("register {key}: {error}") })?;
         isolations.extend(revocations.into_iter().map(|revocation| Isolation::User(revocation.user)));

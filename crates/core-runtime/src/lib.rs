@@ -46,7 +46,9 @@ pub use crate::cells::CellSender;
 use crate::driver::Driver;
 use crate::edges::Edges;
 use crate::event::Event;
-pub use crate::isolations::{IsolationReply, REVOCATIONS_TO_REPEAT};
+pub use crate::isolations::{
+    IsolationReply, KEY_WRITES_TO_REPEAT, REVOCATIONS_TO_REPEAT, registers_to_repeat,
+};
 use crate::isolations::{Isolations, Order};
 use crate::mailbox::Mailbox;
 use crate::members::ClusterState;

@@ -47,12 +47,12 @@ pub const REJOIN_REMINDER_MS: u64 = 60_000;
 pub const REJOIN_LOOK_MS: u64 = 1_000;
 /// Number of questions that a command which rejoins takes from other cells at a time.
 pub const REJOIN_QUESTIONS_MAX: usize = 128;
-/// Maximum number of deletions of messages that are queued for a backup directory, apart from its revocations (about 12 MiB).
-/// Further ones are not recorded, and the server asks for a backup.
-pub const DELETIONS_WAITING_MAX: usize = 100_000;
-/// Number of writes of deletions to the backup directories that may follow each other at once.
-pub const DELETION_WRITES_BURST: u32 = 32;
-/// Number of such writes in a minute after that. Each is a file, with all deletions since the one before.
-pub const DELETION_WRITES_PER_MINUTE: u32 = 12;
+/// Maximum number of deletions and writes to device lists that are queued for a backup directory, apart from its revocations (12 to
+/// 100 MiB). Each KiB of a write counts as one more. Further ones are not recorded, and the server asks for a backup.
+pub const FREQUENT_RECORDS_WAITING_MAX: usize = 100_000;
+/// Number of writes of such records to the backup directories that may follow each other at once.
+pub const FREQUENT_RECORD_WRITES_BURST: u32 = 32;
+/// Number of such writes in a minute after that. Each is a file, with all records since the one before.
+pub const FREQUENT_RECORD_WRITES_PER_MINUTE: u32 = 12;
 /// Maximum number of deletions from restores that a core keeps in memory (about 120 MiB). The oldest ones make room.
 pub const RESTORED_DELETIONS_MAX: usize = 1_000_000;

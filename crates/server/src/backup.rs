@@ -5,11 +5,12 @@
 pub mod check;
 pub mod chosen;
 mod database;
-mod deletion_queue;
 pub(crate) mod directory;
 pub mod export;
+mod frequent_records;
 pub mod give_up;
 pub mod import;
+mod key_writes;
 mod label;
 pub(crate) mod listed;
 pub mod location;

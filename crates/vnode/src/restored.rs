@@ -1,4 +1,4 @@
-//! Removals that a restore must not undo: deletions, removed files, and purges by a retention, from after its backup.
+//! Changes after its backup that a restore must not undo: deletions, removed files, purges by a retention, and changes of device lists.
 //!
 //! A deletion names its message by conversation, author and id, because a message that a device has repeated has another `seq`
 //! in another backup. Any vnode may have a copy, so all share one set. It hides the messages at once, and each vnode purges
@@ -6,12 +6,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bytes::{BufMut, Bytes};
 use iris_server_limits::RESTORED_DELETIONS_MAX;
 use iris_tables::Window;
 use iris_types::files::StoredFile;
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::{ConversationId, Epoch, MessageId, Seq, Timestamp, UserId, VnodeId};
 
+use crate::codec::{Malformed, Reader, put_sized, put_varint};
 use crate::{Author, Side};
 
 /// A deleted message. The user of its record is its author.
@@ -24,6 +26,41 @@ pub struct DeletedMessage {
     /// With `sent_at`, it identifies the message's previews, which have no id.
     pub seq: Seq,
     pub sent_at: Timestamp,
+}
+
+/// An entry that continues a device list, or a shared value that goes with the list. If a restore lost an entry, the first device
+/// that has not seen it would append another one in its place, and so fork the list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyWrite {
+    /// Position of the first entry of the list's identity.
+    pub identity: u32,
+    /// Position of the list's last entry after this write.
+    pub position: u32,
+    /// Generation of the cell in which it was written.
+    pub generation: u16,
+    /// Name of the shared value. `None` for an entry.
+    pub name: Option<Bytes>,
+    pub bytes: Bytes,
+}
+
+impl KeyWrite {
+    pub(crate) fn put(&self, bytes: &mut Vec<u8>) {
+        put_varint(bytes, self.identity.into());
+        put_varint(bytes, self.position.into());
+        bytes.put_u16(self.generation);
+        put_sized(bytes, self.name.as_deref().unwrap_or_default());
+        put_sized(bytes, &self.bytes);
+    }
+
+    pub(crate) fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        Ok(Self {
+            identity: reader.count()?,
+            position: reader.count()?,
+            generation: reader.u16()?,
+            name: Some(reader.sized()?).filter(|name| !name.is_empty()),
+            bytes: reader.sized()?,
+        })
+    }
 }
 
 /// The author of a message, as one of its copies names it.

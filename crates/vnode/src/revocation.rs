@@ -6,7 +6,8 @@
 //! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
 //! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: vnode 2, epoch, date;
-//! 23 a file: conversation 16, id 16, created-at.
+//! 23 a file: conversation 16, id 16, created-at; 24 a write to a device list: position of its identity, last position,
+//! generation 2, name of a shared value (empty for an entry) and bytes, each behind its length.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
@@ -19,7 +20,7 @@ use iris_types::{ConversationId, DeviceId, Epoch, FileId, Timestamp, UserId, Vno
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
-use crate::restored::{DeletedMessage, Horizon};
+use crate::restored::{DeletedMessage, Horizon, KeyWrite};
 use crate::{ChunkNumber, RevokedDevice, Side, UserState, attach, revoke_tokens};
 
 /// The side that is written for the author of a message in a group.
@@ -80,13 +81,18 @@ pub enum Revoked {
     },
     /// The messages that a retention has purged from a vnode. The user is the author of notices.
     Purged(Horizon),
+    /// The earlier state of the user's device list: this write has followed it.
+    Keys(Box<KeyWrite>),
 }
 
 impl Revoked {
     /// Returns `true` if release 0.3 can read this kind. It refuses a whole list for one that it cannot.
     #[must_use]
     pub const fn is_known_to_0_3(&self) -> bool {
-        !matches!(self, Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged(_))
+        !matches!(
+            self,
+            Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged(_) | Self::Keys(_)
+        )
     }
 }
 
@@ -163,8 +169,9 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
-            // These are not about the user. The group's vnode repeats the first, with `hooks::revoke`.
+            // `hooks::revoke` and `user_keys::repeat` repeat the first two. The others are not about the user.
             Revoked::Hook { .. }
+            | Revoked::Keys(_)
             | Revoked::Message(_)
             | Revoked::File(_)
             | Revoked::Retention { .. }
@@ -209,6 +216,7 @@ impl Revocation {
             | Revoked::File(_)
             | Revoked::Retention { .. }
             | Revoked::Purged(_)
+            | Revoked::Keys(_)
             | Revoked::Erased => false,
         }
     }
@@ -283,6 +291,10 @@ impl Revocation {
                 put_varint(bytes, horizon.epoch.0);
                 put_date(bytes, horizon.before);
             }
+            Revoked::Keys(write) => {
+                bytes.put_u8(24);
+                write.put(bytes);
+            }
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
                 role.put(bytes);
@@ -344,6 +356,7 @@ impl Revocation {
                 file: FileId::from_bytes(reader.array()?),
                 created_at: reader.date()?,
             }),
+            24 => Revoked::Keys(Box::new(KeyWrite::read(reader)?)),
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

@@ -83,7 +83,7 @@ pub use input::Input;
 pub use iris_vnode::account;
 pub use iris_vnode::files::{FileQuota, SEALS};
 pub use iris_vnode::home::Home;
-pub use iris_vnode::restored::{DeletedMessage, Horizon, RestoredRemovals};
+pub use iris_vnode::restored::{DeletedMessage, Horizon, KeyWrite, RestoredRemovals};
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::rows::{FileRow, Seal};
 pub use iris_vnode::settled::{ClockDoubt, SettledClock, SettledTime};

@@ -1,4 +1,5 @@
-//! Records the revocations and deletions of a running server in its backup directories, so that a restore cannot undo them.
+//! Records the revocations, deletions and entries of device lists of a running server in its backup directories, so that a restore
+//! cannot undo them.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -18,7 +19,7 @@ use iris_worker::Revocation;
 use tokio::sync::oneshot;
 use tokio::time::{Instant, timeout_at};
 
-use super::deletion_queue::{DeletionQueue, is_deletion};
+use super::frequent_records::{FrequentRecords, is_frequent};
 use super::revocation_writer::{PendingWrite, RevocationWriter, append};
 use super::revocations::directories;
 use super::since::{RecordWriter, Since};
@@ -43,7 +44,7 @@ struct Outlet {
 
 enum Order {
     Record(Revocation),
-    /// The queue of deletions is no longer empty.
+    /// The queue of frequent records is no longer empty.
     Wake,
     /// Request to reply once the writers have all earlier revocations.
     Report(oneshot::Sender<Report>),
@@ -65,7 +66,7 @@ struct Dispatcher {
     keys: Arc<StoreKeys>,
     places: Arc<Places>,
     status: Arc<OnceLock<Outlet>>,
-    deletions: Arc<Mutex<DeletionQueue>>,
+    frequent: Arc<Mutex<FrequentRecords>>,
     /// The known directories.
     writers: BTreeMap<PathBuf, RevocationWriter>,
     /// Revocations since the directories were last read from the store. A backup may have added one meanwhile.
@@ -78,7 +79,7 @@ impl Recorder {
     /// Starts the threads that write each new revocation of `cores`, the parts of a core, to the backup directories.
     pub(crate) fn start(cores: &[Arc<Core>], storage: &Storage, places: &Arc<Places>) -> Result<Self> {
         let status = Arc::default();
-        let deletions = Arc::default();
+        let frequent = Arc::default();
         let mut dispatcher = Dispatcher {
             engine: storage.engine(),
             data: storage.data_directory().map(Path::to_owned),
@@ -86,7 +87,7 @@ impl Recorder {
             keys: Arc::clone(storage.encrypted().keys()),
             places: Arc::clone(places),
             status: Arc::clone(&status),
-            deletions: Arc::clone(&deletions),
+            frequent: Arc::clone(&frequent),
             writers: BTreeMap::new(),
             recent: Vec::new(),
             shown: None,
@@ -105,8 +106,8 @@ impl Recorder {
             .spawn(move || dispatcher.run(&received))?;
         for core in cores {
             let sender = orders.clone();
-            let deletions = Arc::clone(&deletions);
-            core.report_revocations(Box::new(move |record| take_record(&sender, &deletions, record)));
+            let frequent = Arc::clone(&frequent);
+            core.report_revocations(Box::new(move |record| take_record(&sender, &frequent, record)));
         }
         Ok(Self { orders, status })
     }
@@ -155,7 +156,7 @@ impl Dispatcher {
                     Order::Report(caller) => callers.push(caller),
                 }
             }
-            new.extend(lock(&self.deletions).take(clock.now().monotonic, !callers.is_empty()));
+            new.extend(lock(&self.frequent).take(clock.now().monotonic, !callers.is_empty()));
             let problem = self.record(&new).err().map(|error| format!("{error:#}"));
             for caller in callers {
                 let writes = self.writers.values().map(RevocationWriter::pending_write).collect();
@@ -170,7 +171,7 @@ impl Dispatcher {
     /// Requests a backup if records were dropped, because a restore of that backup does not need them.
     fn make_up_for_drops(&self) {
         let Some(Outlet { status, .. }) = self.status.get() else { return }; // The server is starting.
-        let mut needs_backup = std::mem::take(&mut lock(&self.deletions).needs_backup);
+        let mut needs_backup = std::mem::take(&mut lock(&self.frequent).needs_backup);
         for writer in self.writers.values() {
             needs_backup |= writer.take_need_for_backup();
         }
@@ -179,9 +180,10 @@ impl Dispatcher {
             tracing::error!(
                 "there were too many revocations or deletions, so a restore could undo some: make a new backup"
             );
+            requests.ask_operator();
         } else if needs_backup && (requests.is_pending() || !requests.request(wall())) {
             // A backup that has begun may lack them, so a later round asks again.
-            lock(&self.deletions).needs_backup = true;
+            lock(&self.frequent).needs_backup = true;
         }
     }
 
@@ -192,7 +194,7 @@ impl Dispatcher {
             writer.add(new);
         }
         if append(&mut self.recent, new) {
-            lock(&self.deletions).needs_backup = true;
+            lock(&self.frequent).needs_backup = true;
         }
         // A directory that cannot be written may have left the list.
         if self.recent.is_empty() && self.writers.values().all(|writer| writer.problem().is_none()) {
@@ -261,20 +263,20 @@ impl Dispatcher {
 }
 
 /// Passes a record on to the recorder's thread. A worker calls this, so it never waits for that thread.
-fn take_record(orders: &SyncSender<Order>, deletions: &Mutex<DeletionQueue>, record: Revocation) {
-    if is_deletion(&record) {
-        if lock(deletions).push(record) {
+fn take_record(orders: &SyncSender<Order>, frequent: &Mutex<FrequentRecords>, record: Revocation) {
+    if is_frequent(&record) {
+        if lock(frequent).push(record) {
             // If the channel is full, the thread has a round to come anyway.
             let _ = orders.try_send(Order::Wake);
         }
     } else if orders.try_send(Order::Record(record)).is_err() {
         tracing::error!("a revocation is not recorded, because {NO_LIST}: make a new backup");
-        lock(deletions).needs_backup = true;
+        lock(frequent).needs_backup = true;
     }
 }
 
-fn lock(deletions: &Mutex<DeletionQueue>) -> MutexGuard<'_, DeletionQueue> {
-    deletions.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(frequent: &Mutex<FrequentRecords>) -> MutexGuard<'_, FrequentRecords> {
+    frequent.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn warning(problems: &[String]) -> Option<String> {

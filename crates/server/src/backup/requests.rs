@@ -1,8 +1,9 @@
-//! Requests of administrators for a backup ahead of the schedule.
+//! Requests of administrators and of the server itself for a backup ahead of the schedule.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread::Thread;
 
+use iris_admin::problem::{Problem, Subject};
 use iris_server_limits::BACKUP_REQUEST_PAUSE_MS;
 use iris_types::Timestamp;
 
@@ -18,6 +19,8 @@ struct State {
     is_pending: bool,
     /// Time at which the last requested backup has succeeded.
     done_at: Option<Timestamp>,
+    /// `true` while a server without a schedule needs a backup by hand.
+    asks_operator: bool,
 }
 
 impl BackupRequests {
@@ -43,6 +46,20 @@ impl BackupRequests {
         self.state().is_pending
     }
 
+    /// Lists a problem until [`Self::note_backup`], because records were dropped, and no schedule makes up for them.
+    pub(super) fn ask_operator(&self) {
+        self.state().asks_operator = true;
+    }
+
+    pub(crate) fn note_backup(&self) {
+        self.state().asks_operator = false;
+    }
+
+    pub(crate) fn problem(&self) -> Option<Problem> {
+        let text = "there were too many revocations or deletions, so a restore could undo some";
+        self.state().asks_operator.then(|| Problem::warning(Subject::Backups, text, "run `iris backup`"))
+    }
+
     /// Makes requests wake the calling thread.
     pub(super) fn serve(&self) {
         self.state().schedule = Some(std::thread::current());
@@ -58,6 +75,15 @@ impl BackupRequests {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn operator_is_asked_until_the_next_backup() {
+        let requests = BackupRequests::default();
+        requests.ask_operator();
+        assert!(requests.problem().is_some());
+        requests.note_backup();
+        assert_eq!(requests.problem(), None);
+    }
 
     #[test]
     fn only_a_backup_that_has_succeeded_delays_the_next_request() {

@@ -9,13 +9,13 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_server_limits::{
-    DELETIONS_WAITING_MAX, REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX,
+    FREQUENT_RECORDS_WAITING_MAX, REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX,
 };
 use iris_worker::{Revocation, Revoked};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, timeout_at};
 
-use super::deletion_queue::is_deletion;
+use super::frequent_records::{is_frequent, weight};
 
 /// The way to the thread of one directory. No method waits for the disk. The thread ends after this value is dropped.
 pub(super) struct RevocationWriter {
@@ -118,15 +118,19 @@ impl PendingWrite {
     }
 }
 
-/// Appends records to a queue, which keeps at most [`REVOCATIONS_WAITING_MAX`] revocations and [`DELETIONS_WAITING_MAX`]
-/// deletions. Returns `true` if it has dropped some.
+/// Appends records to a queue, which keeps at most [`REVOCATIONS_WAITING_MAX`] revocations and [`FREQUENT_RECORDS_WAITING_MAX`]
+/// frequent ones. Returns `true` if it has dropped some.
 pub(super) fn append(queue: &mut Vec<Revocation>, new: &[Revocation]) -> bool {
     queue.extend_from_slice(new);
     let count = queue.len();
-    if count > REVOCATIONS_WAITING_MAX {
-        let deletions: Vec<Revocation> = queue.extract_if(.., |record| is_deletion(record)).collect();
+    if queue.iter().map(weight).sum::<usize>() > REVOCATIONS_WAITING_MAX {
+        let frequent: Vec<Revocation> = queue.extract_if(.., |record| is_frequent(record)).collect();
         shorten(queue, REVOCATIONS_WAITING_MAX);
-        queue.extend(deletions.into_iter().take(DELETIONS_WAITING_MAX));
+        let mut taken = 0;
+        queue.extend(frequent.into_iter().take_while(|record| {
+            taken += weight(record);
+            taken <= FREQUENT_RECORDS_WAITING_MAX
+        }));
     }
     let has_dropped = queue.len() < count;
     if has_dropped {
@@ -219,17 +223,17 @@ mod tests {
 
     #[test]
     fn flood_of_deletions_crowds_out_no_revocation_and_calls_for_a_backup_once_the_disk_is_back() {
-        let deletion = crate::backup::deletion_queue::tests::deletion();
+        let deletion = crate::backup::frequent_records::tests::deletion();
         let token = Revocation {
             revoked: Revoked::Token { id: [1; 16], expires_at: Timestamp(2) },
             ..deletion.clone()
         };
-        let mut waiting = vec![deletion; DELETIONS_WAITING_MAX + 1];
+        let mut waiting = vec![deletion; FREQUENT_RECORDS_WAITING_MAX + 1];
         waiting.push(token.clone());
         let state = Mutex::new(State { waiting, ..State::default() });
         write_waiting(&state, &|_| anyhow::bail!("away"));
         assert!(lock(&state).waiting.contains(&token));
-        assert_eq!(lock(&state).waiting.len(), DELETIONS_WAITING_MAX + 1);
+        assert_eq!(lock(&state).waiting.len(), FREQUENT_RECORDS_WAITING_MAX + 1);
         assert!(!lock(&state).needs_backup);
         write_waiting(&state, &|_| Ok(()));
         assert!(lock(&state).needs_backup);

@@ -2,7 +2,7 @@
 //! (`recorder.rs`). A restore copies those that are newer than the backup into registers. They are applied again
 //! ("repeated") before a server accepts clients.
 //!
-//! Deletions, horizons and the retention take the same way, but have registers of their own.
+//! Deletions, horizons, the retention and writes to device lists take the same way, but have registers of their own.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -13,7 +13,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_admin::management::{finish_erasure, list};
-use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
+use iris_core_runtime::{Core, KEY_WRITES_TO_REPEAT, REVOCATIONS_TO_REPEAT, registers_to_repeat};
 use iris_server_files::{date, wall};
 use iris_server_limits::{
     BACKUP_DIRECTORIES_MAX, RESTORED_DELETIONS_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX,
@@ -24,8 +24,8 @@ use iris_worker::account::AccountRefusal;
 use iris_worker::{AdminAnswer, Generation, Horizon, Revocation, Revoked, StoredClock};
 use tokio::sync::oneshot;
 
-use super::retention;
 use super::upgrade_files::is_beside_data;
+use super::{key_writes, retention};
 use crate::core_operator::CoreOperator;
 
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
@@ -80,24 +80,40 @@ pub(super) fn record_in(engine: &Engine, data: Option<&Path>, directory: &Path) 
 /// Revocations stored earlier are kept. No core may run.
 pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
     let served = StoredClock::read(engine)?.map(|(stored, _)| stored.generation).unwrap_or_default();
-    let needed = records.iter().filter(|record| !is_superseded(record, served)).cloned();
+    let needed: Vec<Revocation> =
+        records.iter().filter(|record| !is_superseded(record, served)).cloned().collect();
+    add_registers(
+        engine,
+        KEY_WRITES_TO_REPEAT,
+        key_writes::in_order(&needed).chunks(key_writes::PER_REGISTER),
+    )?;
+    let others = needed.into_iter().filter(|record| !matches!(record.revoked, Revoked::Keys(_)));
     let (revocations, removals): (Vec<_>, Vec<_>) =
-        needed.partition(|record| record.revoked.is_known_to_0_3());
+        others.partition(|record| record.revoked.is_known_to_0_3());
     describe(&removals);
     retention::store(engine, &removals)?;
     iris_worker::store_restored(engine, &removals)?;
-    let first = engine.registers.scan(REVOCATIONS_TO_REPEAT)?.len();
-    for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
+    add_registers(engine, REVOCATIONS_TO_REPEAT, revocations.chunks(REVOCATIONS_PER_REGISTER_MAX))
+}
+
+fn add_registers<'a>(
+    engine: &Engine,
+    prefix: &str,
+    parts: impl Iterator<Item = &'a [Revocation]>,
+) -> Result<()> {
+    let first = engine.registers.scan(prefix)?.len();
+    for (number, part) in (first..).zip(parts) {
         let bytes = Revocation::encode_all(part);
-        set(engine, Change { key: format!("{REVOCATIONS_TO_REPEAT}{number:06}"), expected: None, bytes })?;
+        set(engine, Change { key: format!("{prefix}{number:06}"), expected: None, bytes })?;
     }
     Ok(())
 }
 
-/// Returns `true` for a record about the retention from before the generation `served`. The restore that began that generation
-/// has dealt with it, and it must not meet the settings and messages that came later.
-const fn is_superseded(record: &Revocation, served: Generation) -> bool {
+/// Returns `true` for a record about the retention or a device list from before the generation `served`. The restore that began
+/// that generation has dealt with it, and it must not meet the settings, messages and identities that came later.
+fn is_superseded(record: &Revocation, served: Generation) -> bool {
     match record.revoked {
+        Revoked::Keys(ref write) => write.generation < served.0,
         Revoked::Retention { epoch, .. } | Revoked::Purged(Horizon { epoch, .. }) => {
             epoch.generation() < served.0
         }
@@ -129,7 +145,7 @@ fn describe(removals: &[Revocation]) {
 /// Returns `true` if a restore has stored revocations that the server still has to apply again.
 pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
     let none = Revocation::encode_all(&[]);
-    let registers = engine.registers.scan(REVOCATIONS_TO_REPEAT)?;
+    let registers = registers_to_repeat(engine)?;
     Ok(registers.iter().any(|(_, value)| value.bytes != none) || retention::is_pending(engine)?)
 }
 
@@ -139,7 +155,8 @@ pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
 pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
     let operator = CoreOperator(core);
     let mut released = BTreeSet::new();
-    for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
+    let mut has_repeated = false;
+    for (key, value) in registers_to_repeat(engine)? {
         let all =
             Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
         let ask = |revocation: &Revocation| {
@@ -185,13 +202,17 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
         let releases = all.iter().filter(|one| one.revoked == Revoked::Manager && !left.contains(one));
         released.extend(releases.map(|one| one.user.clone()));
         if left != all {
-            tracing::info!("repeated {} revocations that the restore had undone", all.len() - left.len());
+            has_repeated = true;
+            let kind =
+                if key.starts_with(KEY_WRITES_TO_REPEAT) { "changes of device lists" } else { "revocations" };
+            tracing::info!("repeated {} {kind} that the restore had undone", all.len() - left.len());
             set(engine, Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) })?;
         }
     }
-    if !released.is_empty() {
-        list_released(core, &released).await;
+    if has_repeated {
+        end_refusals(core).await;
     }
+    list_released(core, &released).await;
     retention::repeat(engine, &operator).await
 }
 
@@ -203,14 +224,17 @@ fn warn_of_damage(revocation: &Revocation) {
     }
 }
 
+/// Makes the core notice at once which users it can serve again. If this fails, its next regular look does.
+async fn end_refusals(core: &Core) {
+    let (sender, receiver) = oneshot::channel();
+    core.read_isolations(Box::new(move |answer| drop(sender.send(answer))));
+    let _ = tokio::time::timeout(Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX), receiver).await;
+}
+
 /// Adds users to the directory whose management by a bot has ended, because the bot may have kept them out of it. Their
 /// revocations have to be removed from the registers first, because the core refuses the users until then.
 async fn list_released(core: &Core, users: &BTreeSet<UserId>) {
     let limit = Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX);
-    // This makes the core notice at once which users it can serve again. If it fails, so does each listing, with a warning.
-    let (sender, receiver) = oneshot::channel();
-    core.read_isolations(Box::new(move |answer| drop(sender.send(answer))));
-    let _ = tokio::time::timeout(limit, receiver).await;
     let operator = CoreOperator(core);
     for user in users {
         let listed = tokio::time::timeout(limit, list(&operator, user)).await;
@@ -235,7 +259,7 @@ mod tests {
 
     #[test]
     fn retention_and_horizon_of_an_earlier_generation_are_not_repeated_but_its_deletions_are() {
-        let deletion = crate::backup::deletion_queue::tests::deletion();
+        let deletion = crate::backup::frequent_records::tests::deletion();
         let epoch = Epoch(1 << Epoch::COUNT_BITS);
         let horizon = Horizon { vnode: VnodeId(0), epoch, before: deletion.at };
         let records = [

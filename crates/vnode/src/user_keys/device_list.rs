@@ -8,7 +8,7 @@ use iris_types::{ErrorCode, Offset, Timestamp};
 
 use super::invitation::{self, Offer};
 use super::rows::{self, KeyRows};
-use super::{Decision, Situation, Undecided, admit_write, prekeys};
+use super::{Decision, Situation, Undecided, admit_write, prekeys, records};
 use crate::account::account_event;
 use crate::{UserState, recipients};
 
@@ -43,7 +43,8 @@ pub(super) fn append(
     if state.account.as_mut().and_then(|account| account.invitation.take()).is_some() {
         events.extend(account_event(state, user, situation.chunk));
     }
-    Ok(Decision { answer: None, events, notifies: true })
+    let record = (!append.begins_identity).then(|| records::of(state, None, &append.entry, situation));
+    Ok(Decision { answer: None, events, notifies: true, record })
 }
 
 pub(super) fn read(
@@ -85,7 +86,7 @@ pub(super) fn read(
         invitation,
         revoked: latest.map(|revoked| (revoked.name.clone(), revoked.cause)).collect(),
     };
-    Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, notifies: false })
+    Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, ..Decision::default() })
 }
 
 /// Returns `true` if a user without a device list has a device that is not about to make one. A client that encrypts makes
@@ -100,6 +101,6 @@ fn uses_plain_text(state: &UserState, now: Timestamp) -> bool {
 }
 
 /// Returns the positions of the current identity's first entry and of the last entry.
-fn positions(state: &UserState) -> (u32, u32) {
+pub(super) fn positions(state: &UserState) -> (u32, u32) {
     state.keys.as_ref().map_or((0, 0), |keys| (keys.identity, keys.last))
 }

@@ -9,6 +9,7 @@ mod device_list;
 mod invitation;
 mod key_backup;
 mod prekeys;
+mod records;
 mod rows;
 mod shared_values;
 mod state;
@@ -20,10 +21,12 @@ use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
 pub use invitation::{FirstKeys, InvitationOf};
 pub use prekeys::remove_device;
+pub use records::repeat;
 pub use rows::{KeyRows, NeededKeyRows, all_keys};
 pub use state::UserKeys;
 
 use crate::events::Event;
+use crate::restored::KeyWrite;
 use crate::{ChunkNumber, Malformed, UserState};
 use state::WRITES;
 
@@ -60,6 +63,8 @@ pub struct Decision {
     pub events: Vec<Event>,
     /// `true` if the user's inbox gets a notice in the same chunk.
     pub notifies: bool,
+    /// The write that has to be recorded beside the backups once the events are committed.
+    pub record: Option<KeyWrite>,
 }
 
 /// Reason why a request has no [`Decision`]. Nothing was changed.

@@ -67,7 +67,7 @@ pub(super) fn put(
     } else {
         events.clear();
     }
-    Ok(Decision { answer: Some(KeyAnswer::PrekeyCount(count)), events, notifies: false })
+    Ok(Decision { answer: Some(KeyAnswer::PrekeyCount(count)), events, ..Decision::default() })
 }
 
 pub(super) fn claim(
@@ -116,7 +116,7 @@ pub(super) fn claim(
         }
         events.push(keys.event(user));
     }
-    Ok(Decision { answer: Some(KeyAnswer::Prekeys(claimed)), events, notifies: false })
+    Ok(Decision { answer: Some(KeyAnswer::Prekeys(claimed)), events, ..Decision::default() })
 }
 
 /// Deletes the prekeys of a device that is no longer registered. The events belong in the chunk that removes the device.

@@ -8,7 +8,7 @@ use iris_types::limits::{PAGE_BYTES_MAX, SHARED_VALUES_MAX};
 use iris_types::{ErrorCode, UserId};
 
 use super::rows::{self, KeyRows};
-use super::{Decision, Situation, Undecided, admit_write};
+use super::{Decision, Situation, Undecided, admit_write, records};
 use crate::UserState;
 use crate::codec::{Reader, put_sized, put_varint};
 use crate::events::Event;
@@ -32,7 +32,9 @@ pub(super) fn put(
     }
     let size = |event: &Event| if let Event::KeyRow { value, .. } = event { value.len() } else { 0 };
     admit_write(state, events.iter().map(size).sum(), situation)?;
-    Ok(Decision { answer: None, events, notifies: true })
+    let record = records::goes_with_list(&value.name)
+        .then(|| records::of(state, Some(&value.name), &value.bytes, situation));
+    Ok(Decision { answer: None, events, notifies: true, record })
 }
 
 /// Returns the events that store or delete a value. There are none if nothing changes.

@@ -6,6 +6,7 @@ use bytes::Bytes;
 use iris_types::UserId;
 use iris_types::keys::KeyRequest;
 use iris_vnode::page::Row;
+use iris_vnode::restored::KeyWrite;
 use iris_vnode::user_keys::KeyRows;
 
 use crate::admin::{AdminAnswer, AdminId};
@@ -26,6 +27,8 @@ pub(crate) enum KeyCommand {
     Request { caller: Caller, request: KeyRequest, deciding: Option<Decision> },
     /// Removes the rows of an erased user behind the key `after`, and then answers the call `id`.
     Erase { id: AdminId, answer: AdminAnswer, after: Option<Bytes> },
+    /// Repeats a write that a restore has lost, and answers the call `id`.
+    Repeat { id: AdminId, write: Box<KeyWrite> },
 }
 
 /// A read of runs for the first command of a queue.

@@ -15,7 +15,7 @@ use crate::regions::homes::orders::run_order;
 use crate::requests::account::{commit_events, end_sessions, run_account_call};
 use crate::requests::list_devices::devices_of;
 use crate::requests::revoke_device::{Report, commit_revocation, end_revoked};
-use crate::requests::user_keys::{erase_keys, remove_prekeys};
+use crate::requests::user_keys::{erase_keys, remove_prekeys, repeat_write};
 use crate::tasks::Effect;
 
 pub(crate) fn run_admin(
@@ -54,6 +54,9 @@ pub(crate) fn run_admin(
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
         AdminCommand::Home { order, .. } => return run_order(vnodes, cx, (slot, id), order),
         AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
+        AdminCommand::Repeat(Revocation { revoked: Revoked::Keys(write), .. }) => {
+            return repeat_write(vnodes, cx, slot, id, write);
+        }
         AdminCommand::Repeat(mut revocation) => {
             // The backup may be from before an upgrade.
             if let Revoked::RetiredDevice(device) = &revocation.revoked
@@ -80,7 +83,7 @@ pub(crate) fn run_admin(
         }
     };
     commit(vnodes, cx, vnode, event, None);
-    let revocation = Revocation { user: user.clone(), at: times.now, revoked };
+    let revocation = Revocation { user: user.clone(), at: times.latest(), revoked };
     end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
     after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
     after_commit(cx, chunk, Effect::Revoke { user, except: None });

@@ -10,6 +10,8 @@ use iris_types::keys::{KeyNotice, KeyRequest};
 use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX};
 use iris_types::request::Answer;
 use iris_types::{DeviceId, ErrorCode, Format, InboxItem, Refusal, UserId};
+use iris_vnode::restored::KeyWrite;
+use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::user_keys::{self, FirstKeys, KeyRows, NeededKeyRows, Situation, Undecided};
 use iris_vnode::{ChunkNumber, UserState};
 
@@ -80,6 +82,17 @@ pub(crate) fn erase_keys(
     enqueue(vnodes, cx, slot, KeyCommand::Erase { id, answer, after: None });
 }
 
+/// Repeats a write to the device list of the user in `slot`, which a restore has lost, and answers the call `id`.
+pub(crate) fn repeat_write(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    id: AdminId,
+    write: Box<KeyWrite>,
+) {
+    enqueue(vnodes, cx, slot, KeyCommand::Repeat { id, write });
+}
+
 /// Deletes the prekeys of a device that an event of the open `chunk` has removed.
 pub(crate) fn remove_prekeys(
     vnodes: &mut Vnodes,
@@ -127,7 +140,9 @@ pub(crate) fn key_rows_read(
     {
         match take_front(cx, &mut queue) {
             Some(KeyCommand::Request { caller, .. }) => refuse(cx, &caller, code, ChunkNumber::default()),
-            Some(KeyCommand::Erase { id, .. }) => answer_admin(cx, id, AdminAnswer::Refused(code.into())),
+            Some(KeyCommand::Erase { id, .. } | KeyCommand::Repeat { id, .. }) => {
+                answer_admin(cx, id, AdminAnswer::Refused(code.into()))
+            }
             None => return cx.defect("a read of keys without its request"),
         }
     }
@@ -139,7 +154,7 @@ fn run(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, mut queue: KeyQueue
     let is_leaving = vnodes.users.get(slot).is_some_and(|user| !vnodes.accepts(user.vnode));
     while is_leaving && let Some(command) = take_front(cx, &mut queue) {
         // Edges repeat their requests at the next owner.
-        if let KeyCommand::Erase { id, .. } = command {
+        if let KeyCommand::Erase { id, .. } | KeyCommand::Repeat { id, .. } = command {
             answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::Unavailable.into()));
         }
     }
@@ -154,6 +169,7 @@ fn run(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, mut queue: KeyQueue
             KeyCommand::Erase { id, answer, after } => {
                 erase(vnodes, cx, slot, (*id, answer), after, &mut queue.rows)
             }
+            KeyCommand::Repeat { id, write } => repeat(vnodes, cx, slot, *id, write, &queue.rows),
         };
         let Some(needed) = needed else {
             take_front(cx, &mut queue);
@@ -233,6 +249,14 @@ fn decide(
             if wants_first_key && !decision.events.is_empty() {
                 let _ = cx.admission.key_event_quotas.take(&caller.user, 1, 0, cx.clocks.mono); // The quota was checked above.
             }
+            if let Some(write) = decision.record.take() {
+                let record = Revocation {
+                    user: user.clone(),
+                    at: cx.clocks.now,
+                    revoked: Revoked::Keys(Box::new(write)),
+                };
+                after_commit(cx, chunk, Effect::Revoked(Box::new(record)));
+            }
             let answer = decision.answer.take().map_or(Answer::Done, Answer::Keys);
             commit_decision(vnodes, cx, slot, decision, chunk);
             answer_caller(cx, caller, answer, after);
@@ -270,6 +294,35 @@ fn erase(
             return None;
         }
     }
+}
+
+/// Repeats a write and answers its call, or returns the rows that it lacks.
+fn repeat(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    id: AdminId,
+    write: &KeyWrite,
+    rows: &KeyRows,
+) -> Option<NeededKeyRows> {
+    let chunk = cx.log.open_chunk(&cx.config.limits);
+    let loaded = vnodes.users.get_mut(slot).and_then(|user| Some((&user.user, user.state.as_mut()?)));
+    let Some((user, state)) = loaded else {
+        cx.defect(NOT_LOADED);
+        return None;
+    };
+    let answer = match user_keys::repeat(state, user, write, rows, chunk) {
+        Ok(decision) => {
+            commit_decision(vnodes, cx, slot, decision, chunk);
+            AdminAnswer::Done
+        }
+        Err(Undecided::Refused(refusal)) => AdminAnswer::Refused(refusal),
+        Err(Undecided::Needs(needed)) => return Some(needed),
+    };
+    // The write may have added no event.
+    let chunk = prove_ownership(cx);
+    after_commit(cx, chunk, Effect::Admin { id, answer });
+    None
 }
 
 fn commit_decision(

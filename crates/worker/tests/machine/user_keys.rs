@@ -251,6 +251,43 @@ fn user_goes_on_after_an_operator_has_given_up_the_keys() {
 }
 
 #[test]
+fn restore_brings_back_the_writes_that_continue_its_list_and_no_later_identity() {
+    let mut original = with_anna(1, WorkerLimits::default());
+    let reset = AppendDeviceList { after: 3, begins_identity: true, entry: bytes("reset") };
+    for request in [
+        append(1, "second"),
+        share("recovery/copy", "old"),
+        append(2, "third"),
+        share("recovery/copy", "newer"),
+        share("user/key", "key"),
+        share("other", "lost"),
+        KeyRequest::AppendDeviceList(reset).into(),
+        append(4, "of the reset"),
+        share("user/key", "of the reset"),
+    ] {
+        assert_eq!(ask(&mut original, "anna", request), "done");
+    }
+    let all = Revocation::decode_all(Revocation::encode_all(&original.revoked)).unwrap();
+    assert_eq!((all.len(), &all), (7, &original.revoked));
+
+    let repeat = |world: &mut World, records: &[Revocation]| {
+        for record in records {
+            world.revoke(AdminCommand::Repeat(record.clone()));
+        }
+        world.settle();
+        world.restart_without_cache();
+        world.attach("anna");
+        [read_list("anna"), read_shared()].map(|request| ask(world, "anna", request))
+    };
+    let mut restored = with_anna(1, WorkerLimits::default());
+    assert_eq!(repeat(&mut restored, &all[1..]), ["first", "value"], "a write needs the entries before it");
+    assert_eq!(repeat(&mut restored, &all), ["first second third", "value newer key"]);
+    assert_eq!(ask(&mut restored, "anna", append(3, "fourth")), "done");
+    assert_eq!(ask(&mut restored, "anna", share("user/key", "next")), "done");
+    assert_eq!(repeat(&mut restored, &all), ["first second third fourth", "value newer next"]);
+}
+
+#[test]
 fn revoked_device_loses_its_prekeys_and_its_name_bars_no_other_user() {
     let by_user = |world: &mut World| {
         let revoke = Request::RevokeDevice(RevokeDevice { device: device("d") });

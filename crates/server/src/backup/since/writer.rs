@@ -91,7 +91,8 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::Message(_)
         | Revoked::File(_)
         | Revoked::Retention { .. }
-        | Revoked::Purged(_) => return None,
+        | Revoked::Purged(_)
+        | Revoked::Keys(_) => return None,
     };
     Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
 }

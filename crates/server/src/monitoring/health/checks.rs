@@ -39,6 +39,7 @@ impl Health {
         found.extend(self.of_data());
         found.extend(self.of_overload());
         found.extend(self.status.backup_lock.problem());
+        found.extend(self.status.backup_requests.problem());
         if let Some(backups) = self.status.backups() {
             let texts = [backups.backup_problem(now), backups.check_problem(now)];
             found.extend(
@@ -140,7 +141,19 @@ pub(crate) fn of_configuration(config: &Config) -> Vec<Problem> {
             "add the section `[backup]`, or keep its data in PostgreSQL with a `recovery_standby`: see docs/regions.md",
         );
     }
+    found.extend(of_backup_directory(config));
     found
+}
+
+/// Compares the paths as they are written, because a look at a disk could hang.
+fn of_backup_directory(config: &Config) -> Option<Problem> {
+    let backups = &config.backup.as_ref()?.directory;
+    let inside = backups.strip_prefix(config.storage.directory.as_ref()?).ok()?;
+    (!inside.starts_with("..")).then(|| {
+        let text = "the backups are inside the data directory, and are lost with it";
+        let remedy = "give `[backup]` a `directory` on another disk, and restart the server";
+        Problem::warning(Subject::Backups, text, remedy)
+    })
 }
 
 /// Names the cores that have failed. One that an operator has drained is not expected back.

@@ -1,46 +1,62 @@
-//! Gathers the deletions of messages on their way to the backup directories. Users make them at any rate, so they have a queue of
-//! their own, and under load many share one write.
+//! Gathers deletions and writes to device lists on their way to the backup directories. Users make them at any rate, so they have
+//! a queue of their own, and under load many share one write.
 
 use iris_server_limits::{
-    DELETION_WRITES_BURST, DELETION_WRITES_PER_MINUTE, DELETIONS_WAITING_MAX, RESTORED_DELETIONS_MAX,
+    FREQUENT_RECORD_WRITES_BURST, FREQUENT_RECORD_WRITES_PER_MINUTE, FREQUENT_RECORDS_WAITING_MAX,
+    RESTORED_DELETIONS_MAX,
 };
 use iris_types::Monotonic;
 use iris_worker::{Rate, Revocation, Revoked, TokenBucket};
 
-const WRITES: Rate = Rate { per_minute: DELETION_WRITES_PER_MINUTE, burst: DELETION_WRITES_BURST };
+const WRITES: Rate =
+    Rate { per_minute: FREQUENT_RECORD_WRITES_PER_MINUTE, burst: FREQUENT_RECORD_WRITES_BURST };
 
 #[derive(Default)]
-pub(super) struct DeletionQueue {
+pub(super) struct FrequentRecords {
     waiting: Vec<Revocation>,
+    /// Sum of the [`weight`] of the waiting records.
+    weight: usize,
     writes: TokenBucket,
     /// Number of deletions since the start.
-    count: usize,
+    deletions: usize,
     /// `true` if a record of any kind was dropped, or a restore could soon repeat no more, and no backup has been requested since.
     pub(super) needs_backup: bool,
 }
 
 /// Returns `true` if the record is one of those that never take the room of a revocation.
-pub(super) const fn is_deletion(record: &Revocation) -> bool {
-    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_) | Revoked::Purged(_))
+pub(super) const fn is_frequent(record: &Revocation) -> bool {
+    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_) | Revoked::Purged(_) | Revoked::Keys(_))
 }
 
-impl DeletionQueue {
-    /// Adds a deletion, or drops it if the queue is full. Returns `true` if the queue was empty.
-    pub(super) fn push(&mut self, deletion: Revocation) -> bool {
-        if self.waiting.len() < DELETIONS_WAITING_MAX {
-            self.waiting.push(deletion);
+/// Returns the room that a record takes in a queue: 1, and 1 more for each KiB of keys.
+pub(super) fn weight(record: &Revocation) -> usize {
+    if let Revoked::Keys(write) = &record.revoked { 1 + write.bytes.len().div_ceil(1_024) } else { 1 }
+}
+
+impl FrequentRecords {
+    /// Adds a record, or drops it if the queue is full. Returns `true` if the queue was empty.
+    pub(super) fn push(&mut self, record: Revocation) -> bool {
+        if !matches!(record.revoked, Revoked::Keys(_)) {
+            self.deletions += 1;
+            self.needs_backup |= self.deletions.is_multiple_of(RESTORED_DELETIONS_MAX / 2);
+        }
+        if self.weight + weight(&record) <= FREQUENT_RECORDS_WAITING_MAX {
+            self.weight += weight(&record);
+            self.waiting.push(record);
         } else {
             self.needs_backup = true;
         }
-        self.count += 1;
-        self.needs_backup |= self.count.is_multiple_of(RESTORED_DELETIONS_MAX / 2);
         self.waiting.len() == 1
     }
 
-    /// Returns the deletions for a write. After many writes it returns none for a while, unless somebody `is_waiting`.
+    /// Returns the records for a write. After many writes it returns none for a while, unless somebody `is_waiting`.
     pub(super) fn take(&mut self, now: Monotonic, is_waiting: bool) -> Vec<Revocation> {
         let is_due = !self.waiting.is_empty() && (is_waiting || self.writes.take(1, WRITES, now) == 1);
-        if is_due { std::mem::take(&mut self.waiting) } else { Vec::new() }
+        if !is_due {
+            return Vec::new();
+        }
+        self.weight = 0;
+        std::mem::take(&mut self.waiting)
     }
 }
 
@@ -67,7 +83,7 @@ pub(super) mod tests {
 
     #[test]
     fn thousand_deletions_a_second_take_few_writes_and_all_arrive() {
-        let mut queue = DeletionQueue::default();
+        let mut queue = FrequentRecords::default();
         let mut writes = Vec::new();
         for ms in 1..=60_000 {
             queue.push(deletion());
@@ -75,9 +91,9 @@ pub(super) mod tests {
         }
         assert_eq!(writes[0], 1, "a single deletion does not wait");
         writes.retain(|count| *count > 0);
-        assert!(writes.len() as u32 <= DELETION_WRITES_BURST + DELETION_WRITES_PER_MINUTE);
+        assert!(writes.len() as u32 <= FREQUENT_RECORD_WRITES_BURST + FREQUENT_RECORD_WRITES_PER_MINUTE);
         assert_eq!(writes.iter().sum::<usize>(), 60_000);
-        for _ in 0..=DELETIONS_WAITING_MAX {
+        for _ in 0..=FREQUENT_RECORDS_WAITING_MAX {
             assert!(!queue.needs_backup);
             queue.push(deletion());
         }

@@ -1,0 +1,68 @@
+//! Chooses and orders the recorded writes to device lists that a restore repeats.
+
+use iris_e2ee::DeviceList;
+use iris_server_limits::REGISTER_BYTES_MAX;
+use iris_types::limits::SHARED_VALUE_BYTES_MAX;
+use iris_worker::{Revocation, Revoked};
+
+/// Number of writes that fit into one register.
+pub(super) const PER_REGISTER: usize = REGISTER_BYTES_MAX / (2 * SHARED_VALUE_BYTES_MAX);
+
+/// Returns the writes among `records`, each behind the entries that it needs.
+///
+/// Two generations have different entries at one position only if a record was lost. Devices have then gone on from the later one,
+/// so that comes first, and takes the position. Of two values the later one comes last, and stays.
+pub(super) fn in_order(records: &[Revocation]) -> Vec<Revocation> {
+    let mut ranked = Vec::new();
+    for record in records {
+        let Revoked::Keys(write) = &record.revoked else { continue };
+        let is_value = write.name.is_some();
+        // Clients take any first entry for a new identity, whatever its sender has told the server.
+        if is_value || DeviceList::first(&record.user, &write.bytes).is_err() {
+            let generation = if is_value { write.generation } else { !write.generation };
+            ranked.push(((write.position, is_value, generation, record.at), record));
+        }
+    }
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, record)| record.clone()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use bytes::Bytes;
+    use iris_e2ee::{DeviceKey, Random};
+    use iris_types::{DeviceId, Timestamp, UserId};
+    use iris_worker::KeyWrite;
+
+    use super::*;
+
+    fn record(position: u32, generation: u16, name: Option<&'static str>, bytes: Bytes) -> Revocation {
+        let write = KeyWrite { identity: 1, position, generation, name: name.map(Bytes::from), bytes };
+        Revocation {
+            user: UserId::new("bob").unwrap(),
+            at: Timestamp(1),
+            revoked: Revoked::Keys(Box::new(write)),
+        }
+    }
+
+    #[test]
+    fn entry_of_the_later_generation_comes_first_and_its_value_last() {
+        let ordered =
+            [(2, 0, None), (3, 1, None), (3, 0, None), (3, 0, Some("a")), (3, 1, Some("a")), (4, 1, None)]
+                .map(|(position, generation, name)| record(position, generation, name, Bytes::new()));
+        assert_eq!(in_order(&Vec::from_iter(ordered.iter().rev().cloned())), ordered);
+    }
+
+    #[test]
+    fn new_identity_is_left_out_although_it_was_appended_as_a_continuation() {
+        let key = DeviceKey::generate(
+            UserId::new("bob").unwrap(),
+            DeviceId::new("thief").unwrap(),
+            &mut Random::from_seed(&[1; 32]),
+        );
+        let first = DeviceList::create(&key, Timestamp(1)).entries()[0].clone();
+        assert_eq!(in_order(&[record(5, 0, None, first.into())]), []);
+    }
+}
