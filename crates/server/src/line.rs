@@ -14,6 +14,7 @@ pub(crate) mod place;
 pub(crate) mod places;
 pub(crate) mod problems;
 pub(crate) mod succession;
+mod take_over;
 pub(crate) mod watch;
 
 use std::fmt;
@@ -25,6 +26,7 @@ use iris_worker::{Cell, ClusterId};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::note::Note;
+use self::take_over::TakeOver;
 
 /// Key of the register with the [`Line`], as JSON. Data that lack it are the first line, and have not beaten.
 pub(crate) const REGISTER: &str = "line";
@@ -55,8 +57,7 @@ pub(crate) struct Line {
     pub(crate) origin: Origin,
     /// The last beat of the predecessor in the directory from which the data were restored.
     pub(crate) restored_at: Option<Beat>,
-    /// Number of the operator's take-overs. A place that has missed one catches up at the next beat.
-    take_overs: u64,
+    take_over: TakeOver,
     /// `true` once the file store has a note of this line. A store without notes is the wrong one from then on.
     pub(crate) has_store: bool,
 }
@@ -144,7 +145,15 @@ impl Line {
     }
 
     fn new(id: LineId, origin: Origin) -> Self {
-        Self { id, beats: 0, nonces: Vec::new(), origin, restored_at: None, take_overs: 0, has_store: false }
+        Self {
+            id,
+            beats: 0,
+            nonces: Vec::new(),
+            origin,
+            restored_at: None,
+            take_over: TakeOver::default(),
+            has_store: false,
+        }
     }
 
     fn beat(&mut self, nonce: u32) {
@@ -172,6 +181,11 @@ impl Line {
     /// other cores of the same line go on beating.
     pub(crate) fn is_behind(&self, beat: &Beat) -> bool {
         beat.line == self.id && beat.number > self.beats
+    }
+
+    /// Returns `true` if the line goes on from another one, but from no beat that a backup directory has shown.
+    pub(crate) const fn is_imported(&self) -> bool {
+        matches!(self.origin, Origin::Continues(_)) && self.restored_at.is_none()
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {

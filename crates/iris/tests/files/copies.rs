@@ -218,3 +218,20 @@ fn empty_store_is_adopted_only_by_a_server_without_files_or_on_command() {
     alice.send_file("bob", 3, b"part");
     assert!(!is_wrong(&server));
 }
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn beat_that_keeps_failing_is_a_problem_while_it_lasts() {
+        let folder = tempfile::tempdir().unwrap();
+        let bucket = Bucket::start(folder.path());
+        let mut server = start(&folder.path().join("dev"), &bucket.section());
+        bucket.fail(|it| (it.method == "PUT" && it.target.contains("/lines/")).then_some("403 AccessDenied"));
+        restart(&mut server);
+        let is_listed = || problems(&server).contains("cannot note in the file store that it runs");
+        wait_until(is_listed);
+        bucket.fail(|_| None);
+        wait_until(|| !is_listed());
+    }
+}

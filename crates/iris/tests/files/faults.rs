@@ -190,6 +190,19 @@ fn directory_that_cannot_be_written_is_a_problem_before_anybody_sends_a_file() {
     wait_until(|| readiness() == (200, "ready\n".to_owned()));
 }
 
+#[test]
+fn doctor_of_a_stopped_server_finds_a_closed_directory_for_files_and_backups_inside_the_data() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = configured(
+        folder.path(),
+        "[files]\ndirectory = 'disk/files'\n[backup]\ndirectory = 'data/backups'\n",
+    );
+    std::fs::write(server.file("disk"), "in the way").unwrap();
+    let findings = server.doctor().1;
+    advice(&findings, "files", "let the server write there");
+    assert!(findings.contains("the backups are inside the data directory"), "{findings}");
+}
+
 mod long {
     use super::*;
     use crate::support::pages::wait_for_metric;

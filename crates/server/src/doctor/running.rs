@@ -9,14 +9,15 @@ use super::advice::Advice;
 use super::cluster;
 use super::finding::{Finding, Verdict};
 use crate::config::Config;
+use crate::files;
 use crate::monitoring::health::{of_configuration, read_page};
 
 /// Adds a finding for each problem that the doctor's own checks have not found. Without a server, these are only the risks
-/// of the configuration.
+/// of the configuration, and the state of the directory for files.
 pub(super) fn add_problems(findings: &mut Vec<Finding>, config: &Config, is_running: bool) {
     let mut problems = match ask(config, is_running) {
         Ok(Some(problems)) => problems,
-        Ok(None) => of_configuration(config),
+        Ok(None) => of_configuration(config).into_iter().chain(files::watch::problem_of(config)).collect(),
         Err(error) => return findings.push(Finding::bad("server", format!("{error:#}"), Advice::SeeProcess)),
     };
     problems.extend(cluster::database_certificate(config, wall()));

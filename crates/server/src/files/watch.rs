@@ -9,14 +9,15 @@ use futures_util::future::join_all;
 use iris_admin::problem::{Problem, Subject};
 use iris_edge::CoreLink;
 use iris_file_store::FileStore;
-use iris_server_limits::{DEPENDENCY_PROBE_MS, FILE_DISK_RESERVE_BYTES, FILE_THREADS_MAX};
+use iris_server_limits::{DEPENDENCY_PROBE_MS, FILE_DISK_RESERVE_BYTES, FILE_LOOK_MS, FILE_THREADS_MAX};
 use iris_types::Format;
 use rustix::fs::Access;
 use rustix::io::Errno;
 use tokio::runtime::Handle;
 
+use crate::config::Config;
 use crate::dependencies::MEND_DIRECTORY;
-use crate::line::problems::wrong_store;
+use crate::line::problems::{State, wrong_store};
 use crate::monitoring::status::Status;
 
 /// State of the disk with the directory for files.
@@ -47,17 +48,30 @@ async fn keep_probing(store: &FileStore) {
     }
 }
 
-/// Reports that an edge without a core has another store than the cores, which leave their notes in theirs.
+/// Reports that an edge without a core has another store than the cores, which leave their notes in theirs. The edge then
+/// refuses files, because no other node and no backup would find its uploads.
 pub(super) async fn expect_notes(store: FileStore, cores: Arc<dyn CoreLink>, status: Arc<Status>) {
     loop {
-        tokio::time::sleep(Duration::from_millis(DEPENDENCY_PROBE_MS)).await;
+        let mut pause_ms = FILE_LOOK_MS;
         // Cores of 0.3 leave none, and cannot run with a later format than theirs.
-        if cores.format() > Format::FILES
-            && let Ok(notes) = store.note_names().await
-        {
-            status.post(Subject::Ownership, notes.is_empty().then(wrong_store));
+        if cores.format() > Format::FILES {
+            let is_wrong = store.note_names().await.map(|notes| notes.is_empty());
+            if let Ok(is_wrong) = is_wrong {
+                status.set_file_store(is_wrong.then_some(State::WrongStore));
+                status.post(Subject::Ownership, is_wrong.then(wrong_store));
+            }
+            // A core that is just starting has yet to write its note.
+            if !matches!(is_wrong, Ok(true)) {
+                pause_ms = DEPENDENCY_PROBE_MS;
+            }
         }
+        tokio::time::sleep(Duration::from_millis(pause_ms)).await;
     }
+}
+
+/// Returns the problem that a server would have with the directory for files that its `config` names.
+pub(crate) fn problem_of(config: &Config) -> Option<Problem> {
+    Disk::of(config.files.directory.as_ref().filter(|_| config.files.enabled)?).problem()
 }
 
 impl Disk {

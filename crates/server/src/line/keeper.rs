@@ -12,7 +12,7 @@ use tokio::sync::oneshot;
 
 use super::place::{Place, PlaceName};
 use super::places::Shared;
-use super::problems::State;
+use super::problems::{Shown, State};
 use super::watch::{Look, Sight, Standing, Watch};
 use super::{Line, Note};
 
@@ -37,6 +37,7 @@ pub(super) struct Keeper {
     next_beat: Monotonic,
     /// The pause after the last beat, if that has failed.
     retry_ms: Option<u64>,
+    shown: Shown,
 }
 
 impl Keeper {
@@ -44,7 +45,16 @@ impl Keeper {
         let place = Place::open(&name, &shared.config)?;
         let clock = SystemClock::new();
         let next_beat = clock.now().monotonic;
-        Ok(Self { name, place, shared, watch: Watch::default(), clock, next_beat, retry_ms: None })
+        Ok(Self {
+            name,
+            place,
+            shared,
+            watch: Watch::default(),
+            clock,
+            next_beat,
+            retry_ms: None,
+            shown: Shown::default(),
+        })
     }
 
     /// Beats and carries out `orders`, until their sender is dropped.
@@ -54,7 +64,7 @@ impl Keeper {
                 // If the caller has stopped waiting, nobody gets the result.
                 Ok((task, caller)) => drop(caller.send(self.carry_out(task))),
                 Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => return self.shared.show(&self.name, None),
+                Err(RecvTimeoutError::Disconnected) => return self.show(Shown::default()),
             }
             if self.clock.now().monotonic >= self.next_beat || self.misses_its_store() {
                 self.beat();
@@ -67,7 +77,9 @@ impl Keeper {
         if self.retry_ms.is_none() {
             tracing::warn!("cannot note in {} that this server runs: {error:#}", self.name);
         }
-        let retry_ms = self.retry_ms.map_or(DEPENDENCY_PROBE_MS, |last| (2 * last).min(LINE_BEAT_MS));
+        // A listed problem has to end soon after its cause.
+        let last_ms = self.retry_ms.filter(|_| self.shown.silenced_by.is_none());
+        let retry_ms = last_ms.map_or(DEPENDENCY_PROBE_MS, |last| (2 * last).min(LINE_BEAT_MS));
         self.retry_ms = Some(retry_ms);
         self.next_beat = self.clock.now().monotonic.plus_millis(retry_ms);
     }
@@ -86,12 +98,18 @@ impl Keeper {
         let state = if self.name == PlaceName::Files && before.has_store && is_unused && task != Task::Adopt {
             self.watch = Watch::default();
             self.next_beat = self.clock.now().monotonic;
+            self.shown.silenced_by = None;
             State::WrongStore
         } else {
             State::Known(self.visit(task, &sight)?)
         };
-        self.shared.show(&self.name, Some(state));
+        self.show(Shown { state: Some(state), ..self.shown.clone() });
         Ok(state)
+    }
+
+    fn show(&mut self, shown: Shown) {
+        self.shared.show(&self.name, shown.clone());
+        self.shown = shown;
     }
 
     fn read(&mut self, line: &Line) -> Result<Sight> {
@@ -100,7 +118,7 @@ impl Keeper {
             self.watch = Watch::default();
             // A backup disk may be away for good. A file store keeps its refusals.
             if self.name != PlaceName::Files {
-                self.shared.show(&self.name, None);
+                self.show(Shown::default());
             }
         })?;
         // A server of 0.3 may use a place without having left a trace yet.
@@ -119,7 +137,7 @@ impl Keeper {
             return Ok(Standing::Reader);
         }
         if task == Task::Glance && found.map_or(line.id.is_first(), |note| !line.is_cloned(note)) {
-            let look = self.watch.look(&line, sight, now);
+            let look = self.watch.look(&line, &self.name, sight, now);
             // A new term counts only once it is written.
             if look.note.term == stored.note.term {
                 return Ok(look.standing);
@@ -127,8 +145,9 @@ impl Keeper {
         }
 
         let line = self.shared.beat(found)?;
-        let Look { note, standing } = self.watch.look(&line, sight, now);
-        self.place.write(&note)?;
+        let Look { note, standing } = self.watch.look(&line, &self.name, sight, now);
+        self.write(&note, found.is_some())?;
+        self.record_take_over(&line, &note, standing)?;
         if note.claims && (found.is_none() || task == Task::Adopt) {
             self.place.claim_if_empty(&line.id)?;
         }
@@ -143,6 +162,25 @@ impl Keeper {
             self.forget_old_copies(sight, &note)?;
         }
         Ok(standing)
+    }
+
+    /// Writes the note. A second failure is a problem if the line `has_note` here, because copies then see it stand still.
+    fn write(&mut self, note: &Note, has_note: bool) -> Result<()> {
+        let result = self.place.write(note);
+        let error = result.as_ref().err().filter(|_| has_note && self.retry_ms.is_some());
+        self.show(Shown { silenced_by: error.map(|error| format!("{error:#}")), ..self.shown.clone() });
+        result
+    }
+
+    fn record_take_over(&self, line: &Line, note: &Note, standing: Standing) -> Result<()> {
+        let recorded = |mut line: Line| {
+            line.take_over.record(&self.name, note, standing == Standing::Replaced);
+            line
+        };
+        if recorded(line.clone()) != *line {
+            self.shared.update(|line| Ok(recorded(line)))?;
+        }
+        Ok(())
     }
 
     /// Removes the notes of the oldest copies, because each look reads all notes.

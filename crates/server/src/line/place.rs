@@ -35,6 +35,16 @@ pub(crate) enum Place {
     Backups(PathBuf),
 }
 
+impl PlaceName {
+    /// Returns the name by which a register knows the place. Paths are absolute, so none is `files`.
+    pub(super) fn key(&self) -> String {
+        match self {
+            Self::Files => "files".to_owned(),
+            Self::Backups(directory) => directory.display().to_string(),
+        }
+    }
+}
+
 impl fmt::Display for PlaceName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -19,7 +19,7 @@ use tokio::time::{Instant, timeout};
 
 use super::keeper::{Keeper, Order, Task};
 use super::place::PlaceName;
-use super::problems::State;
+use super::problems::{Shown, State};
 use super::watch::{Owned, Standing};
 use super::{Beat, Line, Note, Origin};
 use crate::backup::directory::BackupDirectory;
@@ -50,7 +50,7 @@ pub(super) struct Shared {
     status: Arc<Status>,
     /// The line, as this process has last stored it.
     line: Mutex<Line>,
-    states: Mutex<BTreeMap<PlaceName, State>>,
+    states: Mutex<BTreeMap<PlaceName, Shown>>,
     /// `false` once the store is about to be closed. Each write holds it for reading.
     is_open: RwLock<bool>,
 }
@@ -91,6 +91,13 @@ impl Places {
 
     /// Starts the keepers, and waits a moment for their first beats.
     pub(crate) async fn start(&self) -> Result<()> {
+        // Another line may have taken over while this one was stopped.
+        if self.line().take_over.give_up_waiting() {
+            self.shared.update(|mut line| {
+                line.take_over.give_up_waiting();
+                Ok(line)
+            })?;
+        }
         self.update_keepers()?;
         self.ask_all(Task::Beat, LINE_WAIT_MS).await;
         Ok(())
@@ -119,6 +126,7 @@ impl Places {
     /// Beats in `directory` after a backup, and waits a moment for that. A restore then knows that this line has outlived
     /// its copies.
     pub(crate) fn after_backup(&self, directory: &Path) {
+        self.shared.status.backup_requests.note_backup();
         let beat = || -> Result<State> {
             self.update_keepers()?;
             let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
@@ -158,7 +166,10 @@ impl Places {
     pub(crate) async fn take_over(&self) -> Result<String> {
         ensure!(!self.line().is_rehearsal(), NOT_A_REHEARSAL);
         let shared = Arc::clone(&self.shared);
-        let store = move || shared.update(|line| Ok(Line { take_overs: line.take_overs + 1, ..line }));
+        let store = move || {
+            let places = names(&shared.config, &shared.engine)?;
+            shared.update(|line| Ok(Line { take_over: line.take_over.next(places.clone()), ..line }))
+        };
         #[allow(clippy::disallowed_methods, reason = "a database that hangs must not stop the time limit")]
         tokio::task::spawn_blocking(store).await??;
         let results = self.ask_all(Task::Adopt, FILE_STORE_MS_MAX).await;
@@ -292,17 +303,15 @@ impl Shared {
         Ok(line)
     }
 
-    /// Shows the state of a place to operators, or forgets the place.
-    pub(super) fn show(&self, name: &PlaceName, state: Option<State>) {
+    /// Shows the state of a place to operators. The default forgets the place.
+    pub(super) fn show(&self, name: &PlaceName, shown: Shown) {
         let mut states = lock(&self.states);
-        match state {
-            Some(state) => states.insert(name.clone(), state),
-            None => states.remove(name),
-        };
         if *name == PlaceName::Files {
-            self.status.set_file_store(state);
+            self.status.set_file_store(shown.state);
         }
-        self.status.post(Subject::Ownership, states.iter().filter_map(|(name, state)| state.problem(name)));
+        states.insert(name.clone(), shown);
+        states.retain(|_, shown| *shown != Shown::default());
+        self.status.post(Subject::Ownership, states.iter().flat_map(|(name, shown)| shown.problems(name)));
     }
 }
 

@@ -15,6 +15,26 @@ pub(crate) enum State {
     WrongStore,
 }
 
+/// All that operators are told about one place.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Shown {
+    pub(super) state: Option<State>,
+    /// The error with which the line's note cannot be renewed.
+    pub(super) silenced_by: Option<String>,
+}
+
+impl Shown {
+    pub(super) fn problems(&self, place: &PlaceName) -> impl Iterator<Item = Problem> {
+        let silence = self.silenced_by.as_ref().map(|error| {
+            let text = format!(
+                "this server cannot note in {place} that it runs, so a restored copy would count as its replacement: {error}"
+            );
+            Problem::new(Severity::Warning, Subject::Ownership, &text, "let the server write there")
+        });
+        self.state.and_then(|state| state.problem(place)).into_iter().chain(silence)
+    }
+}
+
 impl State {
     /// Returns `true` if users may read files in a store of this state, or with `is_upload` add some.
     pub(crate) const fn serves(self, is_upload: bool) -> bool {
@@ -29,7 +49,7 @@ impl State {
         self.problem(place).map_or_else(|| format!("this server owns {place}"), |problem| problem.text)
     }
 
-    pub(super) fn problem(self, place: &PlaceName) -> Option<Problem> {
+    fn problem(self, place: &PlaceName) -> Option<Problem> {
         let Self::Known(standing) = self else { return Some(wrong_store()) };
         let (severity, text, remedy) = match standing {
             Standing::Owner => return None,

@@ -6,6 +6,7 @@ use iris_server_limits::{LINE_ALIVE_MS, LINE_LOOK_MS_MAX, LINE_START_MS, LINE_TA
 use iris_types::Monotonic;
 
 use super::note::{Counters, Silence};
+use super::place::PlaceName;
 use super::succession::{owner, real_lines};
 use super::{Line, Note, Origin};
 
@@ -80,7 +81,7 @@ impl Sight {
     fn take_over(&self, line: &Line, note: Note) -> Look {
         let silence = Silence { others: Counters::new(), millis: LINE_ALIVE_MS };
         let term = self.term().saturating_add(1);
-        self.judge(line, Note { take_overs: line.take_overs, term, claims: true, silence, ..note })
+        self.judge(line, Note { take_overs: line.take_over.number, term, claims: true, silence, ..note })
     }
 
     fn first_note(&self, line: &Line) -> Note {
@@ -148,7 +149,7 @@ impl Sight {
 
 impl Watch {
     /// Looks for a beat of `line`, and counts the time since the last look if no other line has beaten.
-    pub(super) fn look(&mut self, line: &Line, sight: &Sight, now: Monotonic) -> Look {
+    pub(super) fn look(&mut self, line: &Line, place: &PlaceName, sight: &Sight, now: Monotonic) -> Look {
         let mut note = Note { beats: line.beats, nonce: line.nonce(), ..sight.glance(line).note };
         if let Some((then, last)) = self.last.take().filter(|(_, last)| last.others == note.silence.others) {
             // Two suspended machines wake together, so one look cannot show that a running line has stopped.
@@ -158,7 +159,8 @@ impl Watch {
         }
         self.last = Some((now, note.silence.clone()));
         let look = sight.judge(line, note);
-        if look.standing == (Standing::Successor { left_ms: 0 }) || look.note.take_overs < line.take_overs {
+        let is_ordered = line.take_over.is_due(place, &look.note, sight.term());
+        if is_ordered || look.standing == (Standing::Successor { left_ms: 0 }) {
             return sight.take_over(line, look.note);
         }
         look

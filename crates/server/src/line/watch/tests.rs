@@ -21,6 +21,11 @@ fn id(server: usize) -> LineId {
     LineId(format!("{server:032x}"))
 }
 
+/// Returns a second place, which no server reaches.
+fn away() -> PlaceName {
+    PlaceName::Backups("/away".into())
+}
+
 impl World {
     /// Returns a place with its first line, and a restore of that.
     fn with_a_restore() -> Self {
@@ -43,12 +48,14 @@ impl World {
     fn beat(&mut self, server: usize) -> Standing {
         let (line, watch) = &mut self.servers[server];
         line.beat(server as u32);
-        let look = watch.look(line, &self.sight, Monotonic(self.now));
+        let look = watch.look(line, &PlaceName::Files, &self.sight, Monotonic(self.now));
+        line.take_over.record(&PlaceName::Files, &look.note, look.standing == Replaced);
         self.write(look)
     }
 
     fn take_over(&mut self, server: usize) -> Standing {
-        self.servers[server].0.take_overs += 1;
+        let line = &mut self.servers[server].0;
+        line.take_over = line.take_over.next([PlaceName::Files, away()]);
         self.beat(server)
     }
 
@@ -125,6 +132,28 @@ fn operator_decides_for_either_and_can_change_that() {
         assert_eq!(world.run(&[winner, loser], 1), [Owner, Replaced]);
         assert_eq!(world.real().end, Some(id(winner)));
     }
+}
+
+#[test]
+fn take_over_outlasts_a_lost_note_and_a_place_that_is_away_but_no_later_decision() {
+    let mut world = World::with_a_restore();
+    let lose_note = |world: &mut World| world.sight.notes.retain(|note| note.line != id(1));
+    let claims = |world: &World, place| {
+        let line = &world.servers[1].0;
+        line.take_over.is_due(&place, &Sight::default().glance(line).note, 9)
+    };
+    world.run(&[0, 1], 1);
+    world.take_over(1);
+    lose_note(&mut world);
+    assert_eq!(world.beat(1), Owner);
+    assert!(claims(&world, away()));
+    assert!(!claims(&world, PlaceName::Backups("/new".into())));
+
+    world.take_over(0);
+    assert_eq!(world.beat(1), Replaced);
+    assert!(!claims(&world, away()));
+    lose_note(&mut world);
+    assert_eq!(world.run(&[1, 0], 1), [Copy, Shared]);
 }
 
 #[test]
