@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
+use super::allowance::Allowance;
 use super::clock::{DAY_S, HOUR_S};
 use super::fault::Kind;
 use super::judge;
@@ -180,13 +181,17 @@ pub(super) fn move_to(world: &mut World, setup: Setup) -> Result<()> {
     let server = world.site.server_like(&world.server, setup)?;
     server.run(&["admin", "import", "--from", &world.server.file(CONFIGURATION).to_string_lossy()])?;
     world.server = server;
+    // They need the configuration of the former server.
     world.backups.forget();
     world.start()?;
     world.back_up(KEEP_ALL)
 }
 
-/// Gives the server and the devices the binary `program`.
+/// Gives the server and the devices the binary `program`. Of the earlier release's backups, later restores take only the last one.
 pub(super) fn upgrade(world: &mut World, program: &Path) -> Result<()> {
+    world.backups.forget();
+    world.allowances.insert(Allowance::NotRecordedBefore);
+    world.back_up(KEEP_ALL)?;
     world.stop()?;
     for installed in [&mut world.server.program, &mut world.site.program, &mut world.people.program] {
         program.clone_into(installed);

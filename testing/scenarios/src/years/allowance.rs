@@ -14,6 +14,8 @@ pub(super) enum Allowance {
     MaybePurged,
     /// It is removed, but its file stays while a copy of the server shares the store.
     CopyRuns,
+    /// Release 0.3 has deleted it, or added a device, after a backup. The test restores no such backup.
+    NotRecordedBefore,
 }
 
 impl Allowance {
@@ -36,6 +38,9 @@ impl Allowance {
             Self::CopyRuns => {
                 ("ownership.md", "do not count the time in which a copy without `--rehearsal` runs.")
             }
+            Self::NotRecordedBefore => {
+                ("how-to/upgrade.md", "Deletions and new devices under 0.3 were not recorded for a restore")
+            }
             Self::NewTime => ("how-to/back-up.md", "It gets a new `seq` and time."),
             Self::MaybePurged => {
                 ("deletion.md", "After an hour it begins to purge them, and that cannot be undone.")
@@ -51,7 +56,9 @@ mod tests {
 
     #[test]
     fn manual_has_the_sentence_of_each_allowance() {
-        for allowance in [NotRepeatedYet, TooOldToRepeat, UploadLost, NewTime, MaybePurged, CopyRuns] {
+        for allowance in
+            [NotRepeatedYet, TooOldToRepeat, UploadLost, NewTime, MaybePurged, CopyRuns, NotRecordedBefore]
+        {
             let (page, sentence) = allowance.source();
             let text =
                 std::fs::read_to_string(format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();

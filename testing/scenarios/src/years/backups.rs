@@ -77,7 +77,7 @@ impl Backups {
         Ok(())
     }
 
-    /// Leaves all earlier backups out of later restores, because they need the configuration of a former server.
+    /// Leaves all earlier backups out of later restores.
     pub(super) fn forget(&mut self) {
         self.own.clear();
     }
