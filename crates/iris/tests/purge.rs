@@ -69,6 +69,7 @@ impl Store for Files {
             known: &known,
             should_stop: &|| false,
             give_way: &|| {},
+            on_copied: &|_| {},
         };
         self.local.as_ref().unwrap().back_up(&target).unwrap();
         [&self.disk, &shared, &own].into_iter().any(|disk| {

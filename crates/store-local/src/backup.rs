@@ -73,6 +73,8 @@ pub struct BackupTarget<'a> {
     /// Function that the backup calls after each piece that it has copied, if a log has grown meanwhile. It can pause,
     /// so that the appends have the disk to themselves.
     pub give_way: &'a dyn Fn(),
+    /// Function that the backup calls with the size of each segment or run file, once it has a copy of that.
+    pub on_copied: &'a dyn Fn(u64),
 }
 
 /// Result of a finished backup: the files that belong to it, the amount of copied data, and the damage that it found.
@@ -215,6 +217,8 @@ impl Shared {
                 (target.give_way)();
             }
         };
+        let count =
+            |report: &BackupReport| (target.on_copied)(report.files.last().map_or(0, |file| file.bytes));
         stop()?;
         let mut report = BackupReport::default();
         target.own.create_directory(LOGS).map_err(BackupError::Target)?;
@@ -222,6 +226,7 @@ impl Shared {
             stop()?;
             self.copy_segment(part, target.own, &after_piece, &mut report)?;
             lock(&self.hold).record_copied(snapshot.hold, &part.name);
+            count(&report);
         }
         write_registers(&snapshot, target.own).map_err(BackupError::Target)?;
         for name in [REGISTERS, COPY, MARK] {
@@ -234,6 +239,7 @@ impl Shared {
             stop()?;
             self.copy_run_file(*number, target.shared, &known, &after_piece, &mut report)?;
             lock(&self.hold).record_copied(snapshot.hold, &run_file::name(*number));
+            count(&report);
         }
         durable::sync_directory(target.shared, RUNS).map_err(BackupError::Target)?;
         stop()?;

@@ -60,7 +60,7 @@ pub enum QuarantineError {
 /// # Errors
 /// Any [`QuarantineError`].
 pub fn quarantine(disk: &dyn Disk, config: &Config, name: &str) -> Result<QuarantineReport, QuarantineError> {
-    let report = verify(disk)?;
+    let report = verify(disk, &|_| {})?;
     if let Some(newer) = report.findings.iter().find(|finding| finding.reason == Reason::TooNew) {
         return Err(OpenError::Refused(newer.clone()).into());
     }

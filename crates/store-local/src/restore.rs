@@ -33,22 +33,29 @@ pub enum RestoreError {
 }
 
 impl Backup<'_> {
-    /// Reads all files of the backup. Returns the names of the files that are missing or damaged.
+    /// Reads all files of the backup. Returns the names of the files that are missing or damaged. Calls `on_file` with the
+    /// size of each.
     #[must_use]
-    pub fn damaged_files(&self) -> Vec<String> {
-        let is_damaged = |file: &&BackupFile| read_file(self.disk_of(file), &file.name).as_ref() != Ok(*file);
-        self.files.iter().filter(is_damaged).map(|file| file.name.clone()).collect()
+    pub fn damaged_files(&self, on_file: &dyn Fn(u64)) -> Vec<String> {
+        let mut damaged = Vec::new();
+        for file in self.files {
+            if read_file(self.disk_of(file), &file.name).as_ref() != Ok(file) {
+                damaged.push(file.name.clone());
+            }
+            on_file(file.bytes);
+        }
+        damaged
     }
 
     /// Writes the backup to an empty directory durably, and verifies every byte. Damage of run files is repaired with
-    /// their parity if possible.
+    /// their parity if possible. Calls `on_file` with the size of each file.
     ///
     /// Returns the names of the run files that could not be repaired completely. A server can start on the restored
     /// data nevertheless, and refuses only requests that need the lost parts.
     ///
     /// # Errors
     /// Any [`RestoreError`].
-    pub fn restore(&self, to: &dyn Disk) -> Result<Vec<String>, RestoreError> {
+    pub fn restore(&self, to: &dyn Disk, on_file: &dyn Fn(u64)) -> Result<Vec<String>, RestoreError> {
         for directory in [LOGS, RUNS] {
             to.create_directory(directory)?;
         }
@@ -61,6 +68,7 @@ impl Backup<'_> {
                 durable::remove(to, &name)?;
                 left_out.push(name);
             }
+            on_file(file.bytes);
         }
         let has_registers = [REGISTERS, COPY].iter().any(|name| !left_out.iter().any(|out| out == name));
         // If one copy of the registers is intact, the restored store can do without the other copy and the mark: its

@@ -20,12 +20,12 @@ pub struct Report {
 }
 
 /// Reads and checks all files, and changes nothing. Locks the disk until `disk` is dropped, so that no server changes
-/// the files meanwhile.
+/// the files meanwhile. Calls `on_file` with the size of each file that it has read.
 ///
 /// # Errors
 /// [`OpenError::Locked`] if a server is running, or [`OpenError::Disk`]. Damage does not cause an error, but a finding
 /// in the report.
-pub fn verify(disk: &dyn Disk) -> Result<Report, OpenError> {
+pub fn verify(disk: &dyn Disk, on_file: &dyn Fn(u64)) -> Result<Report, OpenError> {
     disk.lock()?;
     let inspection = inspect(disk, Depth::Everything)?;
     let findings = [inspection.findings, inspection.damaged_logs].concat();
@@ -33,7 +33,9 @@ pub fn verify(disk: &dyn Disk) -> Result<Report, OpenError> {
     for directory in ["", LOGS, RUNS] {
         for short in disk.list(directory)? {
             let name = if directory.is_empty() { short.clone() } else { format!("{directory}/{short}") };
+            let before = report.bytes;
             report.read(disk, &name)?;
+            on_file(report.bytes - before);
         }
     }
     Ok(report)

@@ -49,8 +49,14 @@ impl Backups {
         meanwhile: &dyn Fn() -> bool,
     ) -> Result<BackupReport, BackupError> {
         let give_way = &|| self.pauses.set(self.pauses.get() + 1);
-        let target =
-            BackupTarget { shared: &self.shared, own, known: &self.known, should_stop: meanwhile, give_way };
+        let target = BackupTarget {
+            shared: &self.shared,
+            own,
+            known: &self.known,
+            should_stop: meanwhile,
+            give_way,
+            on_copied: &|_| {},
+        };
         let report = engine.back_up(&target)?;
         self.known.extend(report.files.iter().cloned());
         Ok(report)
@@ -58,7 +64,7 @@ impl Backups {
 
     fn restore(&self, own: &SimDisk, files: &[BackupFile]) -> Result<SimDisk, RestoreError> {
         let disk = SimDisk::new(8);
-        Backup { shared: &self.shared, own, files }.restore(&disk)?;
+        Backup { shared: &self.shared, own, files }.restore(&disk, &|_| {})?;
         disk.crash();
         Ok(disk)
     }
@@ -66,7 +72,7 @@ impl Backups {
     /// Restores a backup and checks that it contains the data that was acknowledged when the backup began.
     fn check(&self, own: &SimDisk, files: &[BackupFile], model: &Model, case: &str) {
         let disk = self.restore(own, files).unwrap_or_else(|error| panic!("{case}: {error}"));
-        let report = verify(&disk).unwrap();
+        let report = verify(&disk, &|_| {}).unwrap();
         assert_eq!((report.findings, report.harmless), (vec![], vec![]), "{case}");
         disk.kill();
         let engine = open(&disk);
@@ -285,7 +291,7 @@ fn backup_of_a_damaged_store_names_what_is_lost_and_has_the_rest() {
             let lost: Vec<&str> = report.damaged.iter().map(|damage| damage.file.as_str()).collect();
             assert_eq!(lost, [name], "{case}");
             let backup = Backup { shared: &backups.shared, own: &own, files: &report.files };
-            assert_eq!(backup.damaged_files(), [""; 0], "{case}");
+            assert_eq!(backup.damaged_files(&|_| {}), [""; 0], "{case}");
             assert!(report.files.len() + 1 >= files.len(), "{case}");
         }
     }
@@ -303,7 +309,7 @@ fn copies_of_a_file_that_loses_ever_more_do_not_replace_each_other() {
     let second = backups.back_up(&engine, &SimDisk::new(6), &|| false).unwrap();
     assert_eq!((first.damaged.len(), second.damaged.len()), (1, 1));
     let first = Backup { shared: &backups.shared, own: &own, files: &first.files };
-    assert_eq!(first.damaged_files(), [""; 0]);
+    assert_eq!(first.damaged_files(&|_| {}), [""; 0]);
 }
 
 #[test]
@@ -320,8 +326,8 @@ fn damaged_file_of_a_backup_prevents_a_restore_only_if_it_is_a_log() {
         let backup = Backup { shared: &shared, own: &damaged, files: &files };
         for kind in ["flipped", "removed"] {
             let (case, restored) = (format!("{} {kind}", file.name), SimDisk::new(8));
-            assert_eq!(backup.damaged_files(), std::slice::from_ref(&file.name), "{case}");
-            let result = backup.restore(&restored);
+            assert_eq!(backup.damaged_files(&|_| {}), std::slice::from_ref(&file.name), "{case}");
+            let result = backup.restore(&restored, &|_| {});
             if is_log {
                 assert_eq!(result, Err(RestoreError::Damaged(file.name.clone())), "{case}");
             } else {

@@ -84,7 +84,7 @@ fn erasure_leaves_no_trimmed_chunk_and_no_dropped_run_and_survives_a_power_cut_a
         drop(engine);
         if is_done {
             disk.kill();
-            assert_eq!(verify(&disk).unwrap().findings, []);
+            assert_eq!(verify(&disk, &|_| {}).unwrap().findings, []);
             assert!(steps > 20);
             return;
         }

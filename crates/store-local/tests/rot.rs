@@ -63,7 +63,7 @@ fn check(disk: &SimDisk, model: &Model, case: &str) -> Noticed {
         Ok(engine) if model.check_readable(&engine.engine(), case) => Noticed::ByRead,
         Ok(_) => {
             untouched.kill();
-            let report = verify(&untouched).unwrap();
+            let report = verify(&untouched, &|_| {}).unwrap();
             let is_found = !report.findings.is_empty() || !report.harmless.is_empty();
             if is_found { Noticed::ByVerification } else { Noticed::Never }
         }
@@ -217,14 +217,14 @@ fn file_of_another_store_is_noticed() {
 #[test]
 fn verification_finds_all_damage() {
     let (disk, _) = store(false);
-    let report = verify(&disk.copy()).unwrap();
+    let report = verify(&disk.copy(), &|_| {}).unwrap();
     assert_eq!(report.findings, []);
     assert_eq!(report.files, disk.files().len() as u64);
     for (name, length) in disk.files().into_iter().filter(|(name, _)| !name.contains("spare")) {
         for offset in (0..length).step_by(97) {
             let damaged = disk.copy();
             damaged.flip(&name, offset, 4);
-            let report = verify(&damaged).unwrap();
+            let report = verify(&damaged, &|_| {}).unwrap();
             let mut found = report.findings.iter().chain(&report.harmless);
             assert!(found.any(|finding| finding.file == name), "{name}, byte {offset}");
         }
@@ -267,7 +267,7 @@ fn quarantine_permits_a_start_and_reports_the_loss() {
             model.check_prefix(&engine.engine(), SECOND, &case);
             drop(engine);
             damaged.kill();
-            assert_eq!(verify(&damaged).unwrap().findings, [], "{case}");
+            assert_eq!(verify(&damaged, &|_| {}).unwrap().findings, [], "{case}");
         }
     }
 }
@@ -291,7 +291,7 @@ fn quarantine_all(disk: &SimDisk, case: &str) {
         if open(&disk.copy()).is_ok() {
             return;
         }
-        let findings = verify(disk).unwrap().findings;
+        let findings = verify(disk, &|_| {}).unwrap().findings;
         disk.kill();
         let Some(finding) = findings.first() else { return };
         match quarantine(disk, &config(), &finding.file) {
@@ -367,7 +367,7 @@ fn log_that_lost_its_end_is_known_to_be_cut() {
     let segment = |number: u32| format!("logs/{SECOND}-{number:08x}.seg");
     let check = |disk: &SimDisk, file: &str, case: &str| {
         disk.kill();
-        let found = verify(disk).unwrap().findings;
+        let found = verify(disk, &|_| {}).unwrap().findings;
         assert_eq!(found.iter().map(|finding| finding.file.as_str()).collect::<Vec<_>>(), [file], "{case}");
         disk.kill();
         assert!(!quarantine(disk, &config(), file).unwrap().kept.is_empty(), "{case}");

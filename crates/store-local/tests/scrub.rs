@@ -100,7 +100,7 @@ fn damaged_file_is_repaired_by_a_scrub() {
         assert_eq!((lost_blocks(&engine), engine.scrub_statistics().files_repaired), (0, 3));
         drop(engine);
         disk.kill();
-        let report = verify(&disk).unwrap();
+        let report = verify(&disk, &|_| {}).unwrap();
         assert_eq!((report.findings, report.harmless), (vec![], vec![]));
     }
 }
@@ -138,7 +138,7 @@ fn damage_of_up_to_a_sixteenth_is_repaired_after_a_read() {
             round(&engine, &mut scrub, &mut Monotonic(5_000));
             drop(engine);
             damaged.kill();
-            let report = verify(&damaged).unwrap();
+            let report = verify(&damaged, &|_| {}).unwrap();
             assert_eq!((report.findings, report.harmless), (vec![], vec![]), "{damage} bytes from {from}");
         }
     }

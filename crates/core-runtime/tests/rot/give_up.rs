@@ -131,7 +131,7 @@ fn give_up(disk: &SimDisk, lost: &[RunName]) -> Loss {
     repair.commit(&engine).unwrap();
     local.set_aside(&files).unwrap();
     disk.kill();
-    assert_eq!(verify(disk).unwrap().findings, []);
+    assert_eq!(verify(disk, &|_| {}).unwrap().findings, []);
     disk.kill();
     repair.loss
 }

@@ -169,7 +169,8 @@ fn backups_mend_their_copies_and_outlast_a_damaged_and_an_empty_store() {
     flip_a_bit(&site.copy(1, 9));
     site.expect("backup --check BACKUPS", 1, &id(1));
     fs::write(site.part(2, 0), "short").unwrap();
-    site.expect("backup --to BACKUPS --keep 1", 0, "1 older ones removed");
+    let said = site.expect("backup --to BACKUPS --keep 1", 0, "1 older ones removed");
+    assert!(said.contains("removing old backups, up to "), "{said}");
     site.expect("backup --to BACKUPS-new", 1, &id(2));
     site.expect("backup --check BACKUPS-new", 1, &id(2));
     site.server.kill();

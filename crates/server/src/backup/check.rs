@@ -18,6 +18,7 @@ use super::location::Location;
 use super::rejoin::check_format;
 use super::state::{Check, LacksFiles};
 use crate::config::{Config, OF_AN_EDGE};
+use crate::files::progress::Progress;
 use crate::node::offline_core;
 use crate::storage::{Storage, data_key, directory_owner, master_keys};
 
@@ -79,7 +80,8 @@ fn read_and_start(
     let damaged = if is_database {
         damaged_runs(directory, &files)
     } else {
-        Backup { shared: &backups.disk, own: &RealDisk::open(&folder)?, files: &files }.damaged_files()
+        Backup { shared: &backups.disk, own: &RealDisk::open(&folder)?, files: &files }
+            .damaged_files(&Progress::of_data("checking"))
     };
     if !damaged.is_empty() {
         bail!(

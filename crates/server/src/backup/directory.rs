@@ -22,9 +22,10 @@ use iris_types::Timestamp;
 use iris_worker::ClusterId;
 
 use super::database::items_file;
+use crate::files::progress;
+use crate::line::Line;
 use crate::line::place::{Place, notes_in};
 use crate::line::succession::Lineage;
-use crate::line::{Line, LineId};
 use crate::storage::data_key;
 
 pub(super) const LIST: &str = "list";
@@ -226,7 +227,7 @@ impl BackupDirectory {
             Owner::Database(cluster) => items_file::cluster_of(&folder) == Some(cluster),
         };
         match self.read_list(name, &keys.ring) {
-            Err(_) if is_own() || self.is_of_same_data(name, &keys.line.id) => {
+            Err(_) if is_own() || self.is_of_same_data(name, keys) => {
                 let open = data_key::read(&folder, &keys.masters).ok();
                 open.map(|open| self.read_list(name, &open.ring)).transpose()
             }
@@ -235,12 +236,17 @@ impl BackupDirectory {
     }
 
     /// Returns `true` for a backup from before an import, which has given the data another store and another key.
-    fn is_of_same_data(&self, name: &str, line: &LineId) -> bool {
+    fn is_of_same_data(&self, name: &str, keys: &ListKeys) -> bool {
+        let line = &keys.line.id;
         let is_of_line = |name: &String| self.beat_of(name).is_some_and(|beat| beat.line == *line);
         match self.beat_of(name) {
             Some(beat) => beat.line.cluster() == line.cluster(),
             // A move to a cluster keeps the line. Its last backup before that has checked whose directory this is.
             None if self.names(true).is_ok_and(|names| names.iter().rev().any(is_of_line)) => true,
+            // Releases up to 0.3 leave nothing else by which imported data could know their backups.
+            None if keys.line.is_imported() && data_key::read(&self.folder(name), &keys.masters).is_ok() => {
+                true
+            }
             None => notes_in(&self.directory).is_ok_and(|notes| {
                 notes.iter().any(|note| note.line != *line && note.line.cluster() == line.cluster())
             }),
@@ -279,6 +285,9 @@ impl BackupDirectory {
     /// no remaining backup needs. Returns the number of removed backups.
     pub(crate) fn prune(&self, keep: u32, keys: &ListKeys) -> Result<usize> {
         let old = self.displaced(keep, &keys.line)?;
+        if let Some(newest) = old.last() {
+            progress::report(format!("removing old backups, up to {newest}: {}", old.len()));
+        }
         old.iter().try_for_each(|name| self.remove(name))?;
         self.prune_parts()?;
         let kept = self.lists(keys)?;

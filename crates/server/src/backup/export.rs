@@ -21,6 +21,7 @@ use self::file::{Export, Writer};
 use crate::config::Config;
 use crate::files::blocking::BlockingStore;
 use crate::files::copy::AllParts;
+use crate::files::progress::Progress;
 use crate::storage::master_key;
 
 /// The size of an export or an import.
@@ -64,7 +65,12 @@ fn write(
     let partial = Path::new(&partial);
     let mut writer = Writer::open(partial, contents.origin, master)?;
     let missing: Vec<RunName> = contents.runs.iter().copied().filter(|name| !writer.has_run(*name)).collect();
-    missing.iter().try_for_each(|name| writer.add_run(&read_run(*name)?))?;
+    let count = Progress::of_data("exporting");
+    for name in &missing {
+        let run = read_run(*name)?;
+        writer.add_run(&run)?;
+        count(size_of_run(&run) as u64);
+    }
     if let Some(parts) = parts {
         let kept = writer.keep_parts(&parts.names)?;
         parts.visit("exporting", |name| !kept.contains(name), |name, bytes| writer.add_part(name, bytes))?;
@@ -74,8 +80,11 @@ fn write(
         || format!("{} differs from the server's data\n  remove it, and export again", partial.display());
     let export = Export::open(partial, master)?;
     ensure!(export.contents == *contents, differs());
+    let count = Progress::of_data("comparing");
     for name in &contents.runs {
-        let (read, run) = (export.read_run(*name)?, read_run(*name)?);
+        let read = export.read_run(*name)?;
+        let run = read_run(*name)?;
+        count(size_of_run(&run) as u64);
         ensure!((read.vnode, read.blocks) == (run.vnode, run.blocks), differs());
     }
     if let Some(parts) = parts {
@@ -88,6 +97,10 @@ fn write(
         || rename_to_new(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());
     rename().with_context(|| format!("cannot write {}", to.display()))?;
     Ok(missing.len())
+}
+
+pub(super) fn size_of_run(run: &NewRun) -> usize {
+    run.blocks.iter().map(bytes::Bytes::len).sum()
 }
 
 /// Renames a file, and fails if a file with the name `to` exists.

@@ -12,12 +12,13 @@ use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::{BlockRef, Format, RunName};
 use iris_worker::Cell;
 
-use super::export::Copied;
 use super::export::contents::{Contents, StoppedServer};
 use super::export::file::Export;
+use super::export::{Copied, size_of_run};
 use crate::config::{self, Config};
 use crate::files::blocking::BlockingStore;
 use crate::files::copy::{AllParts, Present};
+use crate::files::progress::Progress;
 use crate::line::{self, Line};
 use crate::storage::import_mark::{AWAITED, REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, moved_mark, witness};
@@ -123,10 +124,13 @@ fn copy(
     let stale: Vec<RunName> = copy.found.keys().filter(|name| !runs.contains(name)).copied().collect();
     to.runs.drop_runs(&stale)?;
     let mut bytes = 0;
+    let count = Progress::of_data("importing");
     for name in runs {
         let run = read_run(*name)?;
-        bytes += run.blocks.iter().map(bytes::Bytes::len).sum::<usize>();
+        let size = size_of_run(&run);
         copy.add(run)?;
+        bytes += size;
+        count(size as u64);
     }
     copy.write()?;
     if let Some(store) = BlockingStore::open(config, config.cells().own())? {
@@ -228,7 +232,7 @@ struct Copy<'a> {
 
 impl Copy<'_> {
     fn add(&mut self, run: NewRun) -> Result<()> {
-        self.bytes += run.blocks.iter().map(bytes::Bytes::len).sum::<usize>();
+        self.bytes += size_of_run(&run);
         self.waiting.push(run);
         if self.bytes >= DATABASE_BATCH_BYTES { self.write() } else { Ok(()) }
     }

@@ -17,6 +17,7 @@ use super::revocations;
 use super::since::{Contained, Found, Since};
 use super::source::listed;
 use crate::config::{self, FILES_FOLDER};
+use crate::files::progress::Progress;
 use crate::line::Line;
 use crate::line::place::lineage_in;
 use crate::node::region_recovery;
@@ -215,7 +216,7 @@ fn write(
         if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }?;
     }
     write_private(&unfinished, b"")?;
-    let lost = backup.restore(&disk).map_err(|error| match error {
+    let lost = backup.restore(&disk, &Progress::of_data("restoring")).map_err(|error| match error {
         RestoreError::Damaged(_) => anyhow::Error::new(error).context(others()),
         RestoreError::Disk(_) => error.into(),
     })?;

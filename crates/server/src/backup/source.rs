@@ -19,6 +19,7 @@ pub use super::listed::listed;
 use super::user_files::{Occasion, UserFiles};
 use super::writing::{BackupSource, Contents};
 use crate::config::Config;
+use crate::files::progress::Progress;
 use crate::line::Line;
 use crate::storage::Storage;
 
@@ -139,6 +140,7 @@ impl BackupSource for Source {
             known,
             should_stop: &should_stop,
             give_way: &pauses(),
+            on_copied: &Progress::of_data("backing up"),
         };
         let pinned = self.keys.pin();
         let report = self.engine.back_up(&target)?;

@@ -8,6 +8,7 @@ use iris_store_local::{OpenError, RealDisk, Reason, Report};
 
 use super::advice::{Advice, Server};
 use super::finding::Finding;
+use crate::files::progress::Progress;
 use crate::storage::directory_lock::DirectoryLock;
 use crate::storage::directory_owner;
 
@@ -61,7 +62,7 @@ fn read(directory: &Path, on_wait: impl FnOnce(&Path)) -> Result<Report, Box<Fin
         .map_err(|error| Finding::of_error(WHAT, &error, Advice::MakeWritable))?;
     let _lock = DirectoryLock::wait(Some(directory), on_wait);
     let disk = RealDisk::open(directory).map_err(|error| unusable(&error))?;
-    Ok(iris_store_local::verify(&disk).map_err(|error| match error {
+    Ok(iris_store_local::verify(&disk, &Progress::of_data("reading")).map_err(|error| match error {
         OpenError::Locked => Finding::warning(WHAT, format!("{folder} is in use"), Advice::StopServer),
         error => unusable(&error),
     })?)

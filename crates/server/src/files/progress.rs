@@ -1,4 +1,4 @@
-//! Reports of how far long work on files is. They go to the log, and to the command for which a server's thread works.
+//! Reports of how far long work on data or on users' files is. They go to the log, and to the command for which a server's thread works.
 
 use std::cell::RefCell;
 use std::io::Write as _;
@@ -21,7 +21,8 @@ thread_local! {
 
 /// The count of the files that one piece of work has dealt with.
 pub(crate) struct Progress {
-    work: &'static str,
+    /// The work and its object, like "copying users' files".
+    work: String,
     pub(crate) done: Room,
     clock: SystemClock,
     reported_at: Monotonic,
@@ -41,8 +42,18 @@ pub(crate) fn report_to(watcher: Option<UnixStream>) {
 }
 
 impl Progress {
-    /// `work` is a word like "copying".
-    pub(crate) fn new(work: &'static str) -> Self {
+    /// Begins work on users' files. `work` is a word like "copying".
+    pub(crate) fn new(work: &str) -> Self {
+        Self::of(format!("{work} users' files"))
+    }
+
+    /// Begins work on the messages and other data. Returns the function that counts a file or a run of some size.
+    pub(crate) fn of_data(work: &str) -> impl Fn(u64) + use<> {
+        let progress = RefCell::new(Self::of(format!("{work} the data")));
+        move |bytes| progress.borrow_mut().add(bytes)
+    }
+
+    fn of(work: String) -> Self {
         let clock = SystemClock::new();
         Self { work, done: Room::default(), reported_at: clock.now().monotonic, clock }
     }
@@ -53,7 +64,7 @@ impl Progress {
         let now = self.clock.now().monotonic;
         if now.millis_since(self.reported_at) >= FILE_PROGRESS_MS {
             self.reported_at = now;
-            report(format!("{} users' files: {} so far", self.work, self.done));
+            report(format!("{}: {} so far", self.work, self.done));
         }
     }
 }
@@ -88,7 +99,8 @@ impl Losses {
     }
 }
 
-fn report(progress: String) {
+/// Tells the operator something at once, and not only with the result.
+pub(crate) fn report(progress: String) {
     tracing::info!("{progress}");
     if let Ok(line) = serde_json::to_string(&JobProgress { progress }) {
         // The work goes on if the command was stopped.

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use iris_admin::files::Room;
 use iris_store_local::{Config, RealDisk};
 
 use super::directory_owner;
@@ -20,8 +21,10 @@ pub fn quarantine(directory: &Path, file: &str, accept_loss: bool) -> Result<Qua
     directory_owner::check(directory)?;
     let disk = RealDisk::open(directory).with_context(|| format!("cannot use {}", directory.display()))?;
     if !accept_loss {
+        let size = std::fs::metadata(directory.join(file)).map(|it| Room::of_file(it.len()).size());
+        let size = size.map(|size| format!(" (up to {size})")).unwrap_or_default();
         bail!(
-            "what is in {file} will be missing afterwards: back up {} first, then add --accept-loss",
+            "what is in {file} will be missing afterwards{size}: back up {} first, then add --accept-loss",
             directory.display()
         );
     }

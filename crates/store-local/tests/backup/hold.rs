@@ -148,8 +148,14 @@ fn store_may_change_after_each_piece_of_a_copy() {
             false
         };
         let (backups, own) = (Backups::new(), &SimDisk::new(6));
-        let target =
-            BackupTarget { shared: &backups.shared, own, known: &backups.known, should_stop, give_way };
+        let target = BackupTarget {
+            shared: &backups.shared,
+            own,
+            known: &backups.known,
+            should_stop,
+            give_way,
+            on_copied: &|_| {},
+        };
         let report = engine.back_up(&target).unwrap();
         backups.check(own, &report.files, &model, &format!("changed after piece {piece}"));
         pieces.get()

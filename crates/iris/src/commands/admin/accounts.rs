@@ -122,6 +122,9 @@ pub(super) fn run(command: &Accounts) -> Result<()> {
         }
         Accounts::Suspend { user, server } => run_request(server, &request(user, AccountChange::Suspend)),
         Accounts::Erase { user, now, server } => {
+            iris_stdio::print_error!(
+                "an erasure deletes for good the display name, password, passkeys, devices, keys and inbox of one user: {user}"
+            );
             run_request(server, &request(user, AccountChange::Erase { is_urgent: *now }))
         }
         Accounts::Resume { user, server } => run_request(server, &request(user, AccountChange::Resume)),

@@ -15,6 +15,7 @@ use iris_types::{BlockRef, RunName};
 use super::items_file;
 use super::run_file::{self, RunFile};
 use crate::backup::source::listed;
+use crate::files::progress::Progress;
 
 /// The backup of a database, with the changes that a core has made since it was opened.
 pub(crate) struct OpenedBackup {
@@ -32,6 +33,8 @@ enum Run {
 /// Reads all run files among `files` in the directory of all backups, and returns the names of the damaged ones.
 pub(crate) fn damaged_runs(directory: &Path, files: &[BackupFile]) -> Vec<String> {
     let runs = files.iter().filter(|file| !items_file::is_named(file));
+    let count = Progress::of_data("checking");
+    let runs = runs.inspect(|file| count(file.bytes));
     let damaged = runs.filter(|file| run_file::verify(directory, &file.name).as_ref() != Some(file));
     damaged.map(|file| file.name.clone()).collect()
 }

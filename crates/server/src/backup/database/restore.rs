@@ -18,6 +18,7 @@ use crate::backup::chosen::{Chosen, RestoredFiles, begin_line};
 use crate::backup::revocations::{self, has_revocations_to_repeat};
 use crate::backup::since::Since;
 use crate::config::{Config, Postgres};
+use crate::files::progress::Progress;
 use crate::node::{offline_core, region_recovery};
 use crate::storage::{Storage, data_key, database, directory_owner};
 
@@ -99,7 +100,9 @@ fn write_runs(backup: &OpenedBackup, target: &PostgresEngine) -> Result<()> {
         found.into_iter().map(|run| (run.info.name, run.fingerprint)).collect();
     let mut batch: Vec<NewRun> = Vec::new();
     let mut batch_bytes = 0;
+    let count = Progress::of_data("restoring");
     for info in backup.engine().runs.list()? {
+        count(info.bytes);
         let run = backup.read_run(info.name)?;
         match found.remove(&run.name) {
             Some(fingerprint) if run.blocks.first().is_none_or(|first| first.ends_with(&fingerprint)) => {

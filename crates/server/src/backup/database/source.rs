@@ -22,6 +22,7 @@ use crate::backup::directory::{BackupDirectory, ListKeys, Owner};
 use crate::backup::user_files::{Occasion, UserFiles};
 use crate::backup::writing::{BackupSource, Contents};
 use crate::config::{self, Config};
+use crate::files::progress::Progress;
 use crate::line::Line;
 use crate::storage::Storage;
 
@@ -197,6 +198,7 @@ impl<'a> RunCopies<'a> {
 
     /// Copies those of `runs` that have no file yet, unless the database has dropped them. Returns their size in bytes.
     fn add(&mut self, runs: &[StoredRun], deadline: &Deadline) -> Result<u64> {
+        let count = Progress::of_data("backing up");
         let mut bytes = 0;
         for run in runs {
             let name = run_file::name_of(run);
@@ -212,6 +214,7 @@ impl<'a> RunCopies<'a> {
                 },
             };
             bytes += file.bytes;
+            count(file.bytes);
             self.new.insert(name.clone());
             self.present.insert(name, file);
         }

@@ -104,3 +104,19 @@ fn damaged_list_prevents_no_other_backup_and_no_run_file_is_removed() {
     fs::write(backups.folder(&names[2]).join(LIST), "rot").unwrap();
     assert!(backups.known(&keys()).is_err());
 }
+
+#[test]
+fn imported_data_go_on_beside_the_unlabelled_backups_that_their_master_key_opens() {
+    let folder = tempfile::tempdir().unwrap();
+    let backups = BackupDirectory::make(folder.path()).unwrap();
+    let name = add(&backups, 1, true);
+    let ListKeys { ring, masters, line: first, .. } = keys();
+    data_key::write(&backups.folder(&name), &ring.wrap(&masters.current, [0; 12]).unwrap()).unwrap();
+    let imported = first.next(crate::line::Origin::Continues(first.id.clone())).unwrap();
+    let reads = |line: &Line, master: u8| {
+        let ring = DataKey::new([8; 32], KeyEpoch(1)).into();
+        let masters = iris_store::keys::MasterKey::new([master; 32]).into();
+        backups.known(&ListKeys { ring, masters, line: line.clone(), ..keys() }).is_ok()
+    };
+    assert_eq!([reads(&imported, 9), reads(&imported, 5), reads(&first, 9)], [true, false, false]);
+}
