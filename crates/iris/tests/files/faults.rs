@@ -4,14 +4,18 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::path::Path;
 
+use iris_testkit::postgres::PostgresServer;
+use serde_json::json;
+
 use super::bucket::Bucket;
 use super::device::{Device, contents};
 use super::upkeep::wait_until_sealed;
 use super::{configuration, download, start};
+use crate::support::cluster::Cluster;
 use crate::support::configured::Configured;
 use crate::support::findings::{advice, check_ok};
 use crate::support::pages::{metric, page, wait_until};
-use crate::support::{DevServer, iris, run, write_private};
+use crate::support::{DevServer, iris, run, this_program, write_private};
 
 pub(super) fn pages_of(server: &DevServer) -> SocketAddr {
     server.ready()["admin_address"].as_str().unwrap().parse().unwrap()
@@ -191,16 +195,49 @@ fn directory_that_cannot_be_written_is_a_problem_before_anybody_sends_a_file() {
 }
 
 #[test]
-fn doctor_of_a_stopped_server_finds_a_closed_directory_for_files_and_backups_inside_the_data() {
+fn doctor_of_a_stopped_server_finds_a_closed_directory_for_files() {
     let folder = tempfile::tempdir().unwrap();
-    let server = configured(
-        folder.path(),
-        "[files]\ndirectory = 'disk/files'\n[backup]\ndirectory = 'data/backups'\n",
-    );
+    let database = PostgresServer::start("");
+    let mut server = Configured::on_database(this_program(), folder.path(), &database, "postgres");
+    server.reconfigure("[admin]", "[files]\ndirectory = 'disk/files'\n[admin]");
     std::fs::write(server.file("disk"), "in the way").unwrap();
-    let findings = server.doctor().1;
-    advice(&findings, "files", "let the server write there");
-    assert!(findings.contains("the backups are inside the data directory"), "{findings}");
+    advice(&server.doctor().1, "files", "let the server write there");
+}
+
+#[test]
+fn edge_with_another_store_than_its_core_takes_no_file() {
+    let folders = [(); 2].map(|()| tempfile::tempdir().unwrap());
+    let [right, wrong] = folders.each_ref().map(|folder| Bucket::start(folder.path()));
+    let mut cluster = Cluster::new(folders[0].path());
+    assert_eq!(cluster.core.stop(), Some(0));
+    let [first, second] = &mut cluster.edges;
+    for (node, bucket) in [(&mut cluster.core, &right), (first, &right), (second, &wrong)] {
+        node.configuration += &format!("\n{}", bucket.section());
+        node.start();
+    }
+    wait_until(|| cluster.edges[1].page("/problems").1.contains("the file store is empty"));
+    let path = folders[0].path().join("menu.txt");
+    std::fs::write(&path, "menu").unwrap();
+    let send = json!({"send": {"to": "alice", "text": "", "file": {"path": path}}});
+    let [mut alice, mut bob] =
+        [("alice", 0), ("bob", 1)].map(|(user, edge)| cluster.chat(user, &[&cluster.edges[edge]]));
+    bob.command(&send);
+    bob.wait_until("transfer", |transfer| transfer["state"] == "interrupted");
+    assert!(wrong.state().objects.is_empty());
+    alice.command(&json!({"send": {"to": "bob", "text": "", "file": {"path": path}}}));
+    alice.wait_for("sent");
+}
+
+#[test]
+fn backups_inside_the_data_directory_are_a_problem() {
+    for (directory, is_inside) in [("data/backups", true), ("data/../backups", false)] {
+        let folder = tempfile::tempdir().unwrap();
+        let mut server = configured(folder.path(), &format!("[backup]\ndirectory = '{directory}'\n"));
+        std::fs::create_dir_all(server.file(directory)).unwrap();
+        server.start();
+        let (_, problems) = page(server.addresses[2], "/problems");
+        assert_eq!(problems.contains("the backups are inside the data directory"), is_inside, "{problems}");
+    }
 }
 
 mod long {
