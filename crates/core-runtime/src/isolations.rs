@@ -18,8 +18,8 @@ use crate::event::Event;
 /// Key prefix of the registers in which a restore stores the revocations made after its backup. A core refuses the
 /// users that they name, until the revocations are repeated and removed from the registers.
 pub const REVOCATIONS_TO_REPEAT: &str = "revocations/";
-/// The same for the writes to device lists. Earlier versions do not read these registers.
-pub const KEY_WRITES_TO_REPEAT: &str = "restored/keys/";
+/// The same for new devices and the writes to device lists. Earlier versions do not read these registers.
+pub const DEVICE_CHANGES_TO_REPEAT: &str = "restored/devices/";
 
 /// Callback that receives the isolations that were read or lifted, or the error of the store. It is dropped without
 /// being called if the core stops first.
@@ -127,13 +127,13 @@ impl Isolations {
     }
 }
 
-/// Returns the registers with revocations and writes to repeat, in their order.
+/// Returns the registers with revocations and changes of devices to repeat, in their order.
 ///
 /// # Errors
 /// Any [`StoreError`].
 pub fn registers_to_repeat(engine: &Engine) -> Result<Vec<(String, Value)>, StoreError> {
     let mut registers = engine.registers.scan(REVOCATIONS_TO_REPEAT)?;
-    registers.extend(engine.registers.scan(KEY_WRITES_TO_REPEAT)?);
+    registers.extend(engine.registers.scan(DEVICE_CHANGES_TO_REPEAT)?);
     Ok(registers)
 }
 

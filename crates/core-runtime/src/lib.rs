@@ -47,7 +47,7 @@ use crate::driver::Driver;
 use crate::edges::Edges;
 use crate::event::Event;
 pub use crate::isolations::{
-    IsolationReply, KEY_WRITES_TO_REPEAT, REVOCATIONS_TO_REPEAT, registers_to_repeat,
+    DEVICE_CHANGES_TO_REPEAT, IsolationReply, REVOCATIONS_TO_REPEAT, registers_to_repeat,
 };
 use crate::isolations::{Isolations, Order};
 use crate::mailbox::Mailbox;

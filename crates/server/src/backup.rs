@@ -5,12 +5,12 @@
 pub mod check;
 pub mod chosen;
 mod database;
+mod device_changes;
 pub(crate) mod directory;
 pub mod export;
 mod frequent_records;
 pub mod give_up;
 pub mod import;
-mod key_writes;
 mod label;
 pub(crate) mod listed;
 pub mod location;

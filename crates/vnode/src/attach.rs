@@ -21,6 +21,8 @@ pub struct Accepted {
     pub cursor: Offset,
     /// Device that was removed to make room for the new one, because the user had [`DEVICES_PER_USER_MAX`] devices.
     pub removed: Option<DeviceId>,
+    /// `true` if the login has registered a further device, which has to be recorded beside the backups.
+    pub adds_device: bool,
 }
 
 /// Decides if a login is accepted, and registers its device if it is new. `is_connected` tells which of the user's
@@ -54,6 +56,7 @@ pub fn decide(
     check_time(login.at, times)?;
     check_nonce(known, login, nonces)?;
     let is_registered = known.is_some_and(|devices| devices.device(&login.device).is_some());
+    let adds_device = known.is_some() && !is_registered;
     let devices = state.devices.get_or_insert_default();
     let removed = register_device(devices, &login.device, is_connected, times.now)?;
     store_nonce(devices, login);
@@ -73,7 +76,26 @@ pub fn decide(
         let revoked = state.revoked.as_ref().filter(|_| corrected).map(|revoked| revoked.encode());
         events.extend(revoked.map(|revoked| Event::RevokedDevices { user: login.user.clone(), revoked }));
     }
-    Ok(Accepted { events, waits_for_commit, cursor, removed })
+    Ok(Accepted { events, waits_for_commit, cursor, removed, adds_device })
+}
+
+/// Registers a device again that has first logged in `at` a time after a restored backup, so that it can be revoked. Returns the
+/// events. It displaces no other device, and creates no user, whom an invitation or a bot may have to create anew.
+pub(crate) fn repeat_registration(
+    state: &mut UserState,
+    user: &UserId,
+    device: &DeviceId,
+    at: Timestamp,
+    chunk: ChunkNumber,
+) -> Vec<Event> {
+    let is_allowed = state.check_device(device).is_ok();
+    let devices =
+        state.devices.as_deref_mut().filter(|devices| is_allowed && devices.device(device).is_none());
+    // A device that counts as connected is not removed.
+    match devices.map(|devices| register_device(devices, device, |_| true, at)) {
+        Some(Ok(_)) => devices_events(state, user, at, chunk).into(),
+        _ => Vec::new(),
+    }
 }
 
 /// Checks that neither the device nor its token is revoked, and that the user is not suspended.

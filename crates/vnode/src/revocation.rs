@@ -7,7 +7,7 @@
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
 //! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: vnode 2, epoch, date;
 //! 23 a file: conversation 16, id 16, created-at; 24 a write to a device list: position of its identity, last position,
-//! generation 2, name of a shared value (empty for an entry) and bytes, each behind its length.
+//! generation 2, name of a shared value (empty for an entry) and bytes, each behind its length; 25 a registration: the device's name.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
@@ -83,6 +83,8 @@ pub enum Revoked {
     Purged(Horizon),
     /// The earlier state of the user's device list: this write has followed it.
     Keys(Box<KeyWrite>),
+    /// The absence of a device: it has logged in for the first time.
+    Registration(DeviceId),
 }
 
 impl Revoked {
@@ -91,8 +93,19 @@ impl Revoked {
     pub const fn is_known_to_0_3(&self) -> bool {
         !matches!(
             self,
-            Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged(_) | Self::Keys(_)
+            Self::Message(_)
+                | Self::File(_)
+                | Self::Retention { .. }
+                | Self::Purged(_)
+                | Self::Keys(_)
+                | Self::Registration(_)
         )
+    }
+
+    /// Returns `true` for a change of a user's devices that withdraws nothing.
+    #[must_use]
+    pub const fn is_change_of_devices(&self) -> bool {
+        matches!(self, Self::Keys(_) | Self::Registration(_))
     }
 }
 
@@ -135,6 +148,9 @@ impl Revocation {
                 }
                 let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
                 std::iter::once(revoked).chain(attach::devices_events(state, user, now, chunk)).collect()
+            }
+            Revoked::Registration(device) => {
+                attach::repeat_registration(state, user, device, at.min(now), chunk)
             }
             Revoked::Erased => crate::account::erase(state, user, (self.at, now), chunk),
             // An account that was made after the backup has no role.
@@ -217,6 +233,7 @@ impl Revocation {
             | Revoked::Retention { .. }
             | Revoked::Purged(_)
             | Revoked::Keys(_)
+            | Revoked::Registration(_)
             | Revoked::Erased => false,
         }
     }
@@ -242,14 +259,9 @@ impl Revocation {
                 bytes.put_slice(id);
                 put_date(bytes, *expires_at);
             }
-            Revoked::Device(device) => {
-                bytes.put_u8(3);
-                put_name(bytes, device.as_bytes());
-            }
-            Revoked::RetiredDevice(device) => {
-                bytes.put_u8(9);
-                put_name(bytes, device.as_bytes());
-            }
+            Revoked::Device(device) => put_device(bytes, 3, device),
+            Revoked::RetiredDevice(device) => put_device(bytes, 9, device),
+            Revoked::Registration(device) => put_device(bytes, 25, device),
             Revoked::Link => bytes.put_u8(4),
             Revoked::Credentials => bytes.put_u8(5),
             Revoked::Account => bytes.put_u8(6),
@@ -357,11 +369,17 @@ impl Revocation {
                 created_at: reader.date()?,
             }),
             24 => Revoked::Keys(Box::new(KeyWrite::read(reader)?)),
+            25 => Revoked::Registration(reader.device()?),
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };
         Ok(Self { user, at, revoked })
     }
+}
+
+fn put_device(bytes: &mut Vec<u8>, kind: u8, device: &DeviceId) {
+    bytes.put_u8(kind);
+    put_name(bytes, device.as_bytes());
 }
 
 #[cfg(test)]

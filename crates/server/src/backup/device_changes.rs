@@ -1,14 +1,14 @@
-//! Chooses and orders the recorded writes to device lists that a restore repeats.
+//! Chooses and orders the recorded changes of devices that a restore repeats: registrations, and writes to device lists.
 
 use iris_e2ee::DeviceList;
 use iris_server_limits::REGISTER_BYTES_MAX;
 use iris_types::limits::SHARED_VALUE_BYTES_MAX;
 use iris_worker::{Revocation, Revoked};
 
-/// Number of writes that fit into one register.
+/// Number of changes that fit into one register.
 pub(super) const PER_REGISTER: usize = REGISTER_BYTES_MAX / (2 * SHARED_VALUE_BYTES_MAX);
 
-/// Returns the writes among `records`, each behind the entries that it needs.
+/// Returns the changes among `records`, each write behind the entries that it needs.
 ///
 /// Two generations have different entries at one position only if a record was lost. Devices have then gone on from the later one,
 /// so that comes first, and takes the position. Of two values the later one comes last, and stays.
@@ -24,7 +24,8 @@ pub(super) fn in_order(records: &[Revocation]) -> Vec<Revocation> {
         }
     }
     ranked.sort_by_key(|(rank, _)| *rank);
-    ranked.into_iter().map(|(_, record)| record.clone()).collect()
+    let registrations = records.iter().filter(|record| matches!(record.revoked, Revoked::Registration(_)));
+    registrations.chain(ranked.into_iter().map(|(_, record)| record)).cloned().collect()
 }
 
 #[cfg(test)]

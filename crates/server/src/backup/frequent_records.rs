@@ -1,4 +1,4 @@
-//! Gathers deletions and writes to device lists on their way to the backup directories. Users make them at any rate, so they have
+//! Gathers deletions and changes of devices on their way to the backup directories. Users make them at any rate, so they have
 //! a queue of their own, and under load many share one write.
 
 use iris_server_limits::{
@@ -25,7 +25,8 @@ pub(super) struct FrequentRecords {
 
 /// Returns `true` if the record is one of those that never take the room of a revocation.
 pub(super) const fn is_frequent(record: &Revocation) -> bool {
-    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_) | Revoked::Purged(_) | Revoked::Keys(_))
+    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_) | Revoked::Purged(_))
+        || record.revoked.is_change_of_devices()
 }
 
 /// Returns the room that a record takes in a queue: 1, and 1 more for each KiB of keys.
@@ -36,7 +37,7 @@ pub(super) fn weight(record: &Revocation) -> usize {
 impl FrequentRecords {
     /// Adds a record, or drops it if the queue is full. Returns `true` if the queue was empty.
     pub(super) fn push(&mut self, record: Revocation) -> bool {
-        if !matches!(record.revoked, Revoked::Keys(_)) {
+        if !record.revoked.is_change_of_devices() {
             self.deletions += 1;
             self.needs_backup |= self.deletions.is_multiple_of(RESTORED_DELETIONS_MAX / 2);
         }

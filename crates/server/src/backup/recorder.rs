@@ -1,4 +1,4 @@
-//! Records the revocations, deletions and entries of device lists of a running server in its backup directories, so that a restore
+//! Records the revocations, deletions and changes of devices of a running server in its backup directories, so that a restore
 //! cannot undo them.
 
 use std::collections::BTreeMap;

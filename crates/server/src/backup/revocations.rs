@@ -2,7 +2,7 @@
 //! (`recorder.rs`). A restore copies those that are newer than the backup into registers. They are applied again
 //! ("repeated") before a server accepts clients.
 //!
-//! Deletions, horizons, the retention and writes to device lists take the same way, but have registers of their own.
+//! Deletions, horizons, the retention and changes of devices take the same way, but have registers of their own.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -13,7 +13,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_admin::management::{finish_erasure, list};
-use iris_core_runtime::{Core, KEY_WRITES_TO_REPEAT, REVOCATIONS_TO_REPEAT, registers_to_repeat};
+use iris_core_runtime::{Core, DEVICE_CHANGES_TO_REPEAT, REVOCATIONS_TO_REPEAT, registers_to_repeat};
 use iris_server_files::{date, wall};
 use iris_server_limits::{
     BACKUP_DIRECTORIES_MAX, RESTORED_DELETIONS_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX,
@@ -25,7 +25,7 @@ use iris_worker::{AdminAnswer, Generation, Horizon, Revocation, Revoked, StoredC
 use tokio::sync::oneshot;
 
 use super::upgrade_files::is_beside_data;
-use super::{key_writes, retention};
+use super::{device_changes, retention};
 use crate::core_operator::CoreOperator;
 
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
@@ -84,10 +84,10 @@ pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
         records.iter().filter(|record| !is_superseded(record, served)).cloned().collect();
     add_registers(
         engine,
-        KEY_WRITES_TO_REPEAT,
-        key_writes::in_order(&needed).chunks(key_writes::PER_REGISTER),
+        DEVICE_CHANGES_TO_REPEAT,
+        device_changes::in_order(&needed).chunks(device_changes::PER_REGISTER),
     )?;
-    let others = needed.into_iter().filter(|record| !matches!(record.revoked, Revoked::Keys(_)));
+    let others = needed.into_iter().filter(|record| !record.revoked.is_change_of_devices());
     let (revocations, removals): (Vec<_>, Vec<_>) =
         others.partition(|record| record.revoked.is_known_to_0_3());
     describe(&removals);
@@ -204,7 +204,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
         if left != all {
             has_repeated = true;
             let kind =
-                if key.starts_with(KEY_WRITES_TO_REPEAT) { "changes of device lists" } else { "revocations" };
+                if key.starts_with(DEVICE_CHANGES_TO_REPEAT) { "changes of devices" } else { "revocations" };
             tracing::info!("repeated {} {kind} that the restore had undone", all.len() - left.len());
             set(engine, Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) })?;
         }

@@ -1,5 +1,5 @@
 //! The folder `since` in a backup directory. It records what has happened since the backups and must survive a restore:
-//! revocations, deletions, entries of device lists, and the generations that earlier restores have used. It also has the notes of
+//! revocations, deletions, changes of devices, and the generations that earlier restores have used. It also has the notes of
 //! [`crate::line`].
 //!
 //! Each file has one writer, so it needs no lock, and its damage harms no other. `revoked-…` and `removed-…` are lists of

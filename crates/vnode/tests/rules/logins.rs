@@ -1,6 +1,7 @@
 //! Logins, cursors and pages of the inbox.
 
 use iris_server_limits::{NONCES_PER_USER_MAX, NONCES_STORED_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::{CursorCheck, Login, TokenInfo};
 use iris_types::{Cursor, ErrorCode, Fingerprint, Monotonic, Offset, Timestamp};
 use iris_vnode::revocation::{Revocation, Revoked};
@@ -321,4 +322,31 @@ fn clock_that_is_a_year_behind_undoes_no_revocation_from_before_or_meanwhile() {
             assert_eq!(decided.err(), Some(ErrorCode::TokenRevoked));
         }
     }
+}
+
+#[test]
+fn repeated_registration_lets_a_device_be_revoked_and_displaces_revives_and_creates_nothing() {
+    let repeat = |state: &mut UserState, revoked| {
+        let record = Revocation { user: user("a"), at: Timestamp(NOW), revoked };
+        let decoded = Revocation::decode_all(Revocation::encode_all(&[record])).unwrap();
+        !decoded[0].repeat(state, Timestamp(NOW), ChunkNumber(3)).is_empty()
+    };
+    let registers = |state: &mut UserState, name: &str| repeat(state, Revoked::Registration(device(name)));
+    let mut state = UserState::new(Offset::ZERO, Offset::ZERO, None);
+    assert!(!registers(&mut state, "phone"));
+    let adds = [("d", 1), ("d", 2), ("tablet", 3)].map(|(name, nonce)| {
+        let login = Login { device: device(name), nonce: [nonce; 16], ..login() };
+        let chunk = Some(ChunkNumber(2));
+        attach::decide(&mut state, &login, &Nonces::default(), |_| false, times(NOW), chunk)
+            .unwrap()
+            .adds_device
+    });
+    assert_eq!(adds, [false, false, true]);
+    assert_eq!([(); 2].map(|()| registers(&mut state, "phone")), [true, false]);
+    assert!(stored(&state).devices.unwrap().device(&device("phone")).is_some());
+    repeat(&mut state, Revoked::Device(device("phone")));
+    assert!(!registers(&mut state, "phone"));
+    let added =
+        (0..DEVICES_PER_USER_MAX).filter(|number| registers(&mut state, &format!("n{number}"))).count();
+    assert_eq!(added, DEVICES_PER_USER_MAX - 2);
 }

@@ -5,6 +5,7 @@ use iris_types::request::{ConnectionId, Login};
 use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, UserId};
 use iris_vnode::attach;
+use iris_vnode::revocation::{Revocation, Revoked};
 
 use crate::answers::{after_commit, refuse_attach};
 use crate::context::Context;
@@ -170,6 +171,11 @@ pub(crate) fn run_attach(
                 vnodes.look_at_cursors(vnode, slot);
                 let (user, added) = (user.clone(), device.clone());
                 cx.push_output(Output::DeviceRemoved { user, removed, added });
+            }
+            if accepted.adds_device {
+                let revoked = Revoked::Registration(device.clone());
+                let record = Revocation { user: user.clone(), at: times.now, revoked };
+                after_commit(cx, chunk, Effect::Revoked(Box::new(record)));
             }
             if is_new {
                 place_user(cx, &user);

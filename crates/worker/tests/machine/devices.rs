@@ -194,6 +194,7 @@ fn operator_revokes_devices_of_an_isolated_user() {
 #[test]
 fn repeated_revocation_of_a_device_is_reported_again_only_for_an_operator() {
     let mut world = world(1, WorkerLimits::default());
+    world.revoked.clear();
     for _ in 0..2 {
         assert_eq!(ask(&mut world, LAPTOP, revoke("phone")), Answer::Done);
     }

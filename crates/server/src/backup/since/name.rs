@@ -11,7 +11,7 @@ use crate::line::{Beat, LineId};
 pub(super) const REVOKED: &str = "revoked-";
 /// Prefix of such a list that also has revocations of which 0.2 knows nothing.
 pub(super) const FULL: &str = "full-";
-/// Kind of the lists of which 0.3 knows nothing: deletions, changes of the retention, and entries of device lists.
+/// Kind of the lists of which 0.3 knows nothing: deletions, and changes of the retention and of devices.
 pub(super) const REMOVED: &str = "removed-";
 
 /// The origin of a file with records.

@@ -92,7 +92,8 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::File(_)
         | Revoked::Retention { .. }
         | Revoked::Purged(_)
-        | Revoked::Keys(_) => return None,
+        | Revoked::Keys(_)
+        | Revoked::Registration(_) => return None,
     };
     Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
 }
