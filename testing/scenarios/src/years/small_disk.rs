@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use super::process::Process;
 
 /// Moves the folder `$1` to the disk, fills that up to 4 %, and moves the folder back. After each stage it prints a line, and
-/// reads one.
+/// reads one. It fills in pieces that are smaller than the server's reserve, because the server may take room meanwhile.
 const SCRIPT: &str = r#"set -e
 mkdir "$1.disk"
 mount -t tmpfs -o "size=$(($(du -sm "$1" | cut -f1) + 300))m" disk "$1.disk"
@@ -17,7 +17,12 @@ mv "$1" "$1.disk/data"
 mkdir "$1"
 mount --bind "$1.disk/data" "$1"
 echo; read -r _
-fallocate --length "$(($(stat -f -c '(%a - %b / 25) * %S' "$1")))" "$1.disk/filler"
+filled=0
+while left=$(($(stat -f -c '(%a - %b / 25) * %S' "$1"))) && [ "$left" -gt 0 ]; do
+    piece=$((left < 8000000 ? left : 8000000))
+    fallocate --offset "$filled" --length "$piece" "$1.disk/filler"
+    filled=$((filled + piece))
+done
 echo; read -r _
 umount "$1"
 mv -T "$1.disk/data" "$1"
