@@ -10,9 +10,10 @@ use super::process::Process;
 
 /// Moves the folder `$1` to the disk, fills that up to 4 %, and moves the folder back. After each stage it prints a line, and
 /// reads one. It fills in pieces that are smaller than the server's reserve, because the server may take room meanwhile.
+/// The disk is so large that the rest holds the segment of the log which a start needs, as the reserve of a real disk does.
 const SCRIPT: &str = r#"set -e
 mkdir "$1.disk"
-mount -t tmpfs -o "size=$(($(du -sm "$1" | cut -f1) + 300))m" disk "$1.disk"
+mount -t tmpfs -o "size=$(($(du -sm "$1" | cut -f1) + 1000))m" disk "$1.disk"
 mv "$1" "$1.disk/data"
 mkdir "$1"
 mount --bind "$1.disk/data" "$1"
