@@ -262,6 +262,7 @@ impl ClientCore {
         }
         for entry in &own {
             self.own_entry(entry, now);
+            self.record_end(entry);
             self.own_entry_arrived(entry);
         }
         Ok(())

@@ -97,11 +97,18 @@ impl Draft {
         draft.content.signed_end(sent_at).into_iter().chain(draft.attributes?.expires_at).min()
     }
 
-    /// Returns the body with which a message is sent again after a restore. It keeps the end that it had the first time.
-    pub(crate) fn for_repeat(body: Body, sent_at: Timestamp) -> Body {
-        let Some(mut draft) = Self::of(&body) else { return body };
+    /// Returns the body with which a message is sent again after a restore. It keeps the `end` that it had the first time.
+    pub(crate) fn for_repeat(body: Body, end: Option<Timestamp>) -> Body {
+        if end.is_none() {
+            return body;
+        }
+        let Some(mut draft) = Self::of(&body) else {
+            let mut attributes = body.attributes().clone();
+            attributes.expires_at = end;
+            return body.with_attributes(attributes);
+        };
         if let Some(attributes) = &mut draft.attributes {
-            attributes.expires_at = Self::end(&body, sent_at);
+            attributes.expires_at = end;
         }
         draft.to_body().unwrap_or(body)
     }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{CollectTree, Malformed, Reader, Writer};
+use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{
     JOURNAL_BLOCK_MESSAGES, JOURNAL_BYTES_MAX, JOURNAL_EARLY_MS, JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX,
 };
@@ -40,6 +41,8 @@ pub(super) struct Content {
     pub(super) durability: Durability,
     /// Number of the set of its readers, `None` for plain text.
     pub(super) readers: Option<u64>,
+    /// The end that the server has given the message, if that is before the one in its body.
+    pub(super) stamped_end: Option<Timestamp>,
 }
 
 #[derive(Debug, Default)]
@@ -59,16 +62,20 @@ impl Entry {
         self.content.as_ref().map_or(0, |content| content.body.bytes().len())
     }
 
-    fn end(&self) -> Option<Timestamp> {
-        Draft::end(&self.content.as_ref()?.body, self.place.sent_at)
+    pub(super) fn end(&self) -> Option<Timestamp> {
+        let content = self.content.as_ref()?;
+        content.stamped_end.or_else(|| Draft::end(&content.body, self.place.sent_at))
     }
 
     fn write(&self, number: MessageNumber, writer: &mut Writer) {
         stored::write_target(writer.u64(number.0), &self.to);
         stored::write_place(writer.bytes(&self.conversation.0), &self.place);
-        if let Some(Content { body, durability, readers }) = &self.content {
+        if let Some(Content { body, durability, readers, stamped_end }) = &self.content {
             writer.name(durability.name().as_bytes()).u64(readers.unwrap_or(PLAIN_TEXT));
             stored::write_body(writer, body);
+            if let Some(end) = stamped_end {
+                writer.u64(end.0);
+            }
         }
     }
 
@@ -95,7 +102,10 @@ impl Messages {
             let (number, mut entry) = Entry::read(reader)?;
             let durability = stored::read_durability(reader)?;
             let readers = Some(reader.u64()?).filter(|set| *set != PLAIN_TEXT);
-            entry.content = Some(Content { body: stored::read_body(reader)?, durability, readers });
+            let body = stored::read_body(reader)?;
+            // Earlier releases neither write nor read this last field.
+            let stamped_end = reader.u64().ok().map(Timestamp);
+            entry.content = Some(Content { body, durability, readers, stamped_end });
             messages.readers.reserve(readers.unwrap_or(0));
             messages.insert_recent(number, entry);
             Ok(())
@@ -140,6 +150,23 @@ impl Messages {
         if known.is_none_or(|known| known.place.id != entry.place.id) {
             stored::put(outputs, stored::numbered(RECENT, number.0), |writer| entry.write(number, writer));
             self.insert_recent(number, entry);
+        }
+    }
+
+    /// Records the end that the server has given a recent message, so that a repetition does not outlive it.
+    pub(super) fn stamp(&mut self, own: &OwnSent, outputs: &mut TurnOutputs) {
+        let number = self.places.get(&(own.conversation, own.seq)).copied();
+        let is_shortened = |entry: &Entry| {
+            entry.place.id == own.id
+                && own.expires_at.is_some_and(|end| entry.end().is_none_or(|known| end < known))
+        };
+        if let Some(number) = number.filter(|number| self.recent.get(number).is_some_and(is_shortened))
+            && let Some(mut entry) = self.remove_recent(number, outputs)
+        {
+            if let Some(content) = &mut entry.content {
+                content.stamped_end = own.expires_at;
+            }
+            self.add(number, entry, outputs);
         }
     }
 

@@ -117,11 +117,14 @@ impl ClientCore {
         self.check_place(conversation, seq, id);
         let after_entry = self.journal.signs.entry_before(sent_at, self.inbox.cursor());
         let readers = self.journal.messages.readers.number_of(&unsent.to, self.protection(unsent));
+        // A repeated message keeps its end until its new inbox entry comes.
+        let stamped_end =
+            self.journal.messages.get(unsent.number).and_then(|entry| entry.content.as_ref()?.stamped_end);
         let entry = messages::Entry {
             to: unsent.to.clone(),
             conversation,
             place: Place { id, seq, sent_at, after_entry },
-            content: Some(Content { body: unsent.body.clone(), durability, readers }),
+            content: Some(Content { body: unsent.body.clone(), durability, readers, stamped_end }),
             inbox_entry: OwnEntry::Unknown,
         };
         self.journal.messages.add(unsent.number, entry, &mut self.outputs);
@@ -142,6 +145,13 @@ impl ClientCore {
                 Entry::QueuedSent(own) => self.own_entry_seen(own.conversation, own.seq, own.id, own.sent_at),
                 _ => {}
             }
+        }
+    }
+
+    /// Records the end of an own message from its inbox `entry`, which has settled it by now.
+    pub(crate) fn record_end(&mut self, entry: &Entry) {
+        if let Entry::OwnSent(own) = entry {
+            self.journal.messages.stamp(own, &mut self.outputs);
         }
     }
 

@@ -465,7 +465,7 @@ impl ClientCore {
         Ok(UnsentMessage {
             number,
             to: entry.to.clone(),
-            body: Draft::for_repeat(content.body, place.sent_at),
+            body: Draft::for_repeat(content.body, entry.end()),
             id: Some(place.id),
             id_given: true,
             reference: None,
