@@ -11,7 +11,7 @@ use super::clock::{DAY_S, HOUR_S};
 use super::fault::Kind;
 use super::judge;
 use super::ledger::{Contents, file_of, text_of};
-use super::plan::{Draft, Engine, Person, Setup, picked};
+use super::plan::{Draft, Engine, Person, Setup, Store, picked};
 use super::server::{CONFIGURATION, MASTER_KEY, PREVIOUS_MASTER_KEY, Server};
 use super::world::{KEEP_ALL, World};
 
@@ -137,6 +137,10 @@ pub(super) fn rehearse(
         erase(&copy, Person::Bob.name())?;
     }
     if !has_flag {
+        if world.server.setup.store == Store::Bucket {
+            world.ledger.refill_store();
+            world.allowances.insert(Allowance::CopyRefills);
+        }
         copy.run(&["backup", "--to", &world.backups.path(), "--keep", "1"])?;
     }
     run_beside(world, copy, days)

@@ -14,6 +14,8 @@ pub(super) enum Allowance {
     MaybePurged,
     /// It is removed, but its file stays while a copy of the server shares the store.
     CopyRuns,
+    /// It is removed, but the restore of a copy has put its file back into the shared store.
+    CopyRefills,
     /// Release 0.3 has deleted it, or added a device, after a backup. The test restores no such backup.
     NotRecordedBefore,
 }
@@ -38,6 +40,7 @@ impl Allowance {
             Self::CopyRuns => {
                 ("ownership.md", "do not count the time in which a copy without `--rehearsal` runs.")
             }
+            Self::CopyRefills => ("ownership.md", "The owner deletes them again within two days."),
             Self::NotRecordedBefore => {
                 ("how-to/upgrade.md", "Deletions and new devices under 0.3 were not recorded for a restore")
             }
@@ -56,9 +59,16 @@ mod tests {
 
     #[test]
     fn manual_has_the_sentence_of_each_allowance() {
-        for allowance in
-            [NotRepeatedYet, TooOldToRepeat, UploadLost, NewTime, MaybePurged, CopyRuns, NotRecordedBefore]
-        {
+        for allowance in [
+            NotRepeatedYet,
+            TooOldToRepeat,
+            UploadLost,
+            NewTime,
+            MaybePurged,
+            CopyRuns,
+            CopyRefills,
+            NotRecordedBefore,
+        ] {
             let (page, sentence) = allowance.source();
             let text =
                 std::fs::read_to_string(format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();

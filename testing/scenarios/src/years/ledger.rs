@@ -8,6 +8,8 @@ use super::plan::{Draft, Person};
 
 /// Running time within which the bytes of a removed message have to leave.
 const PURGE_S: i64 = 7 * DAY_S;
+/// Running time within which the owner has to delete the files that a copy's restore has put back.
+const SWEEP_S: i64 = 2 * DAY_S;
 /// Age up to which a device repeats a message that a restore has lost.
 const REPEAT_S: i64 = 7 * DAY_S;
 
@@ -161,6 +163,15 @@ impl Ledger {
         }
         self.set_retention(self.retention_days.zip(contents.retention_days).map(|(now, then)| now.max(then)));
         self.retention_days
+    }
+
+    /// Records that the restore of a copy may have put removed files back into the shared store.
+    pub(super) fn refill_store(&mut self) {
+        for message in self.messages.iter_mut().filter(|message| !message.parts.is_empty()) {
+            message.removed_for_s = message.removed_for_s.min(PURGE_S - SWEEP_S);
+            message.file_removed_for_s =
+                message.file_removed_for_s.map(|seconds| seconds.min(PURGE_S - SWEEP_S));
+        }
     }
 
     pub(super) fn set_retention(&mut self, days: Option<u32>) {
