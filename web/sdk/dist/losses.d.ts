@@ -12,7 +12,7 @@ export type Lost = With & {
     kind?: number;
     bytes?: string;
     /** The reason why the device has not repeated it. Later releases may add names. */
-    name: 'too_old' | 'readers_changed' | 'refused' | 'upload_gone' | (string & {});
+    name: 'too_old' | 'readers_changed' | 'refused' | (string & {});
     /** A sentence for the user. */
     reason: string;
 };
