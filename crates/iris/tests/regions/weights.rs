@@ -2,6 +2,7 @@
 
 use super::{receive, send, texts};
 use crate::support::cluster::Node;
+use crate::support::pages::wait_until;
 use crate::support::regions::Deployment;
 use crate::support::{iris, run};
 
@@ -44,6 +45,12 @@ fn admin(node: &Node, words: &str) -> Result<String, String> {
     let (code, output, errors) =
         run(iris().arg("admin").args(words.split(' ')).arg("--config").arg(node.file("iris.toml")));
     if code == Some(0) { Ok(output + &errors) } else { Err(output + &errors) }
+}
+
+/// Waits until `node` gets answers from all cells. It refuses calls to one that was silent until its own link to it is open,
+/// which can be later than the link in the other direction.
+fn wait_for_cells(node: &Node) {
+    wait_until(|| !admin(node, "cells").unwrap().contains("no answer"));
 }
 
 /// Returns the cell in which each of the users is, or to which the user is moving.
@@ -90,7 +97,7 @@ fn added_cell_gets_new_users_by_its_weight_and_present_ones_by_a_rebalancing_tha
     }
 
     added.start();
-    eu.wait_for_log("the core eu-2 at", 1);
+    [&eu, &added].into_iter().for_each(wait_for_cells);
     assert!(
         admin(&eu, "cells weight eu-2 1").unwrap().starts_with("eu-2 gets 50 % of the new users of eu\n")
     );
@@ -181,9 +188,9 @@ mod long {
             node.start();
             nodes.push(node);
         }
+        wait_for_cells(&nodes[0]);
         for cell in &cells[1..] {
             write();
-            nodes[0].wait_for_log(&format!("the core {cell} at"), 1);
             admin(&nodes[0], &format!("cells weight {cell} 1")).unwrap();
         }
         let written = || nodes.iter().map(|node| node.figure("worker", "chunk_bytes")).collect::<Vec<u64>>();
