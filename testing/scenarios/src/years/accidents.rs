@@ -50,6 +50,7 @@ pub(super) fn empty_store(world: &mut World, is_lost: bool, events: &[Meanwhile]
     fs::create_dir(&store)?;
     world.start()?;
     judge::is_reported(world, "files", "an empty file store")?;
+    actions::try_to_send_file(world)?;
     go_on(world, events)?;
     if is_lost {
         return actions::restore(world, None);

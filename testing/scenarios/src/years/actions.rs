@@ -1,10 +1,11 @@
 //! The steps that people and the operator take on purpose, as the manual describes them.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::allowance::Allowance;
 use super::clock::{DAY_S, HOUR_S};
@@ -19,14 +20,8 @@ use super::world::{KEEP_ALL, World};
 const SETTINGS_S: i64 = 10;
 
 pub(super) fn send(world: &mut World, draft: Draft) -> Result<()> {
-    let number = world.ledger.messages.len();
     let earlier_parts = world.server.parts();
-    let mut message = json!({"text": text_of(number)});
-    let path = world.people.scratch_file();
-    if let Some(length) = draft.file_bytes {
-        fs::write(&path, file_of(number, length))?;
-        message["file"] = json!({"path": path});
-    }
+    let message = compose(world, draft)?;
     let author = world.laptop(draft.author)?;
     if let Some(hours) = draft.timer_hours {
         author.ask_in(draft.chat, "timer", json!({"seconds": i64::from(hours) * HOUR_S}))?;
@@ -37,10 +32,39 @@ pub(super) fn send(world: &mut World, draft: Draft) -> Result<()> {
         // The partner's next message must not cross the end of the timer.
         world.people.switch_off()?;
     }
-    let parts: Vec<String> = world.server.parts().difference(&earlier_parts).cloned().collect();
+    record(world, draft, &sent, &earlier_parts)
+}
+
+/// Tries to send a file. The server may refuse it, but has to keep one that it takes.
+pub(super) fn try_to_send_file(world: &mut World) -> Result<()> {
+    let draft = Draft { file_bytes: Some(20_000), ..Draft::default() };
+    let earlier_parts = world.server.parts();
+    let message = compose(world, draft)?;
+    let author = world.laptop(draft.author)?;
+    match author.device.try_upload(author.in_chat(draft.chat, "send", message))? {
+        Some(sent) => record(world, draft, &sent, &earlier_parts),
+        None => Ok(fs::remove_file(world.people.scratch_file())?),
+    }
+}
+
+/// Returns the arguments of the command that sends the next message, and writes its file.
+fn compose(world: &World, draft: Draft) -> Result<Value> {
+    let number = world.ledger.messages.len();
+    let mut message = json!({"text": text_of(number)});
+    if let Some(length) = draft.file_bytes {
+        let path = world.people.scratch_file();
+        fs::write(&path, file_of(number, length))?;
+        message["file"] = json!({"path": path});
+    }
+    Ok(message)
+}
+
+/// Adds a message that is `sent` to the ledger. Its parts are those that the file store has beyond `earlier_parts`.
+fn record(world: &mut World, draft: Draft, sent: &Value, earlier_parts: &BTreeSet<String>) -> Result<()> {
+    let parts: Vec<String> = world.server.parts().difference(earlier_parts).cloned().collect();
     if draft.file_bytes.is_some() {
         ensure!(!parts.is_empty(), "the file store has no part of a file that is sent");
-        fs::remove_file(path)?;
+        fs::remove_file(world.people.scratch_file())?;
     }
     world.ledger.add(draft, sent["id"].as_str().context("the message has no id")?.to_owned(), parts);
     judge::laptops(world)

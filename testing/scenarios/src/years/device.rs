@@ -32,6 +32,19 @@ pub(super) struct Event {
     pub(super) fields: Value,
 }
 
+impl Event {
+    fn answers(&self, reference: &str) -> bool {
+        match self.name.as_str() {
+            "transfer" | "send_waits" => false,
+            "error" if self.fields.get("ref").is_none() => {
+                // An error about a conversation is that of an earlier message.
+                ["id", "to", "with", "group"].iter().all(|key| self.fields.get(key).is_none())
+            }
+            _ => self.fields["ref"] == reference,
+        }
+    }
+}
+
 impl Device {
     pub(super) fn start(label: String, mut command: Command, log: File) -> Result<Self> {
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(log.try_clone()?);
@@ -70,21 +83,8 @@ impl Device {
 
     /// Gives a command, and returns its answer, which may be an error. The loss of the device's login is one, too.
     pub(super) fn try_ask(&mut self, name: &str, arguments: Value) -> Result<Event> {
-        self.commands += 1;
-        // The answer to a send can come again at the next start.
-        let reference = format!("{}-{}", self.process.0.id(), self.commands);
-        let line = format!("{}\n", json!({name: arguments, "ref": reference}));
-        self.log.write_all(format!("> {line}").as_bytes())?;
-        // A device that has ended has left an error among its events.
-        let _ = self.input.write_all(line.as_bytes());
-        self.wait_for(&format!("answer to {name}"), |event| match event.name.as_str() {
-            "transfer" | "send_waits" => false,
-            "error" if event.fields.get("ref").is_none() => {
-                // An error about a conversation is that of an earlier message.
-                ["id", "to", "with", "group"].iter().all(|key| event.fields.get(key).is_none())
-            }
-            _ => event.fields["ref"] == reference,
-        })
+        let reference = self.tell(name, arguments)?;
+        self.wait_for(&format!("answer to {name}"), |event| event.answers(&reference))
     }
 
     /// Gives a command that has to succeed, and returns the fields of its answer.
@@ -92,6 +92,33 @@ impl Device {
         let answer = self.try_ask(name, arguments)?;
         ensure!(answer.name != "error", "{name} fails on {}: {}", self.label, answer.fields);
         Ok(answer.fields)
+    }
+
+    /// Sends a message with a file, and returns the fields of the answer. Cancels the upload if the server does not take it.
+    pub(super) fn try_upload(&mut self, message: Value) -> Result<Option<Value>> {
+        let reference = self.tell("send", message)?;
+        let is_interrupted =
+            |event: &Event| event.name == "transfer" && event.fields["state"] == "interrupted";
+        let event =
+            self.wait_for("answer to send", |event| is_interrupted(event) || event.answers(&reference))?;
+        if is_interrupted(&event) {
+            self.ask("cancel", json!({"transfer": event.fields["transfer"]}))?;
+            return Ok(None);
+        }
+        ensure!(event.name != "error", "send fails on {}: {}", self.label, event.fields);
+        Ok(Some(event.fields))
+    }
+
+    /// Gives a command, and returns the reference that its answer will have.
+    fn tell(&mut self, name: &str, arguments: Value) -> Result<String> {
+        self.commands += 1;
+        // The answer to a send can come again at the next start.
+        let reference = format!("{}-{}", self.process.0.id(), self.commands);
+        let line = format!("{}\n", json!({name: arguments, "ref": reference}));
+        self.log.write_all(format!("> {line}").as_bytes())?;
+        // A device that has ended has left an error among its events.
+        let _ = self.input.write_all(line.as_bytes());
+        Ok(reference)
     }
 
     /// Lets the program finish its work and end.
