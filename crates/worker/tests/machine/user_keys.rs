@@ -15,10 +15,7 @@ use iris_types::request::{Answer, Request, RevokeDevice};
 use iris_types::{ConversationId, ErrorCode, Format, KeyEventNumber, Timestamp};
 use iris_vnode::account::{AccountCall, Credential, NewSession, PasswordHash, SecretHash};
 use iris_vnode::revocation::{Revocation, Revoked};
-use iris_worker::{
-    AdminCommand, Cell, ClusterId, Generation, GiveUp, Input, StopReason, WorkerIndex, WorkerLimits,
-    change_plan, runs,
-};
+use iris_worker::{AdminCommand, GiveUp, Input, StopReason, WorkerIndex, WorkerLimits, change_plan, runs};
 
 use crate::world::*;
 
@@ -40,7 +37,7 @@ pub(crate) fn read_list(name: &str) -> Request {
         .into()
 }
 
-fn put(numbers: Range<u32>) -> Request {
+pub(crate) fn put(numbers: Range<u32>) -> Request {
     let (first, one_time) = (numbers.start, numbers.map(|number| bytes(&number.to_string())).collect());
     KeyRequest::PutPrekeys(PutPrekeys { signed: bytes("signed"), first, drops_earlier: false, one_time })
         .into()
@@ -118,7 +115,7 @@ fn call(world: &mut World, call: AccountCall) {
     world.revoke(AdminCommand::Account { user: user("anna"), call: Box::new(call) });
 }
 
-fn with_anna(workers: u16, limits: WorkerLimits) -> World {
+pub(crate) fn with_anna(workers: u16, limits: WorkerLimits) -> World {
     let mut world = World::new(workers, limits);
     set_up(&mut world, "anna");
     world
@@ -222,19 +219,6 @@ fn claim_whose_read_fails_uses_up_nothing() {
 }
 
 #[test]
-fn prekeys_of_a_restored_server_are_used_up() {
-    let mut world = with_anna(1, WorkerLimits::default());
-    let engine = world.engine.engine();
-    Cell::read_or_create(&engine, world.count(), ClusterId([1; 8]), Timestamp(world.now)).unwrap();
-    Cell::take_next_generation(&engine, Generation(0)).unwrap();
-    world.restart();
-    assert_eq!(ask(&mut world, "bob", claim("anna")), "signed");
-    assert_eq!(ask(&mut world, "anna", put(10..12)), "2 left");
-    world.restart();
-    assert_eq!(ask(&mut world, "bob", claim("anna")), "10");
-}
-
-#[test]
 fn user_goes_on_after_an_operator_has_given_up_the_keys() {
     let mut world = with_anna(1, WorkerLimits::default());
     world.settle();
@@ -248,43 +232,6 @@ fn user_goes_on_after_an_operator_has_given_up_the_keys() {
     world.restart_without_cache();
     assert_eq!([read_list("anna"), claim("anna")].map(|request| ask(&mut world, "bob", request)), ["\0", ""]);
     assert_eq!([put(0..12), claim("anna")].map(|request| ask(&mut world, "anna", request)), ["2 left", "10"]);
-}
-
-#[test]
-fn restore_brings_back_the_writes_that_continue_its_list_and_no_later_identity() {
-    let mut original = with_anna(1, WorkerLimits::default());
-    let reset = AppendDeviceList { after: 3, begins_identity: true, entry: bytes("reset") };
-    for request in [
-        append(1, "second"),
-        share("recovery/copy", "old"),
-        append(2, "third"),
-        share("recovery/copy", "newer"),
-        share("user/key", "key"),
-        share("other", "lost"),
-        KeyRequest::AppendDeviceList(reset).into(),
-        append(4, "of the reset"),
-        share("user/key", "of the reset"),
-    ] {
-        assert_eq!(ask(&mut original, "anna", request), "done");
-    }
-    let all = Revocation::decode_all(Revocation::encode_all(&original.revoked)).unwrap();
-    assert_eq!((all.len(), &all), (7, &original.revoked));
-
-    let repeat = |world: &mut World, records: &[Revocation]| {
-        for record in records {
-            world.revoke(AdminCommand::Repeat(record.clone()));
-        }
-        world.settle();
-        world.restart_without_cache();
-        world.attach("anna");
-        [read_list("anna"), read_shared()].map(|request| ask(world, "anna", request))
-    };
-    let mut restored = with_anna(1, WorkerLimits::default());
-    assert_eq!(repeat(&mut restored, &all[1..]), ["first", "value"], "a write needs the entries before it");
-    assert_eq!(repeat(&mut restored, &all), ["first second third", "value newer key"]);
-    assert_eq!(ask(&mut restored, "anna", append(3, "fourth")), "done");
-    assert_eq!(ask(&mut restored, "anna", share("user/key", "next")), "done");
-    assert_eq!(repeat(&mut restored, &all), ["first second third fourth", "value newer next"]);
 }
 
 #[test]
