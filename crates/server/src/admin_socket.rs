@@ -146,6 +146,7 @@ impl AdminSocket {
         let places = Arc::clone(&self.places);
         let files = self.files.clone();
         let core = Arc::clone(&self.core);
+        let status = Arc::clone(&self.status);
         let mut stream = stream.into_std()?;
         stream.set_nonblocking(false)?;
         stream.set_write_timeout(Some(TRANSFER_TIME_LIMIT))?;
@@ -155,8 +156,10 @@ impl AdminSocket {
             let done = match job {
                 Job::BackUp { to, keep } => {
                     yield_to_clients();
+                    let asked = status.backup_requests.times_asked();
                     let result = backup.back_up(&to, keep);
                     if has_all_messages(&result) {
+                        status.backup_requests.note_backup(asked);
                         places.after_backup(&to);
                     }
                     result

@@ -19,8 +19,10 @@ struct State {
     is_pending: bool,
     /// Time at which the last requested backup has succeeded.
     done_at: Option<Timestamp>,
-    /// `true` while a server without a schedule needs a backup by hand.
-    asks_operator: bool,
+    /// Number of times that a server without a schedule has asked for a backup by hand.
+    asked: u64,
+    /// Number of those that came before the beginning of a backup.
+    answered: u64,
 }
 
 impl BackupRequests {
@@ -48,16 +50,23 @@ impl BackupRequests {
 
     /// Lists a problem until [`Self::note_backup`], because records were dropped, and no schedule makes up for them.
     pub(super) fn ask_operator(&self) {
-        self.state().asks_operator = true;
+        self.state().asked += 1;
     }
 
-    pub(crate) fn note_backup(&self) {
-        self.state().asks_operator = false;
+    pub(crate) fn times_asked(&self) -> u64 {
+        self.state().asked
+    }
+
+    /// Records a backup. `asked` is [`Self::times_asked`] at its beginning, because it may lack what was dropped later.
+    pub(crate) fn note_backup(&self, asked: u64) {
+        let mut state = self.state();
+        state.answered = state.answered.max(asked);
     }
 
     pub(crate) fn problem(&self) -> Option<Problem> {
         let text = "there were too many revocations or deletions, so a restore could undo some";
-        self.state().asks_operator.then(|| Problem::warning(Subject::Backups, text, "run `iris backup`"))
+        let state = self.state();
+        (state.answered < state.asked).then(|| Problem::warning(Subject::Backups, text, "run `iris backup`"))
     }
 
     /// Makes requests wake the calling thread.
@@ -77,11 +86,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn operator_is_asked_until_the_next_backup() {
+    fn operator_is_asked_until_a_backup_has_begun_later() {
         let requests = BackupRequests::default();
+        let before = requests.times_asked();
         requests.ask_operator();
+        requests.note_backup(before);
         assert!(requests.problem().is_some());
-        requests.note_backup();
+        requests.note_backup(requests.times_asked());
         assert_eq!(requests.problem(), None);
     }
 

@@ -126,7 +126,6 @@ impl Places {
     /// Beats in `directory` after a backup, and waits a moment for that. A restore then knows that this line has outlived
     /// its copies.
     pub(crate) fn after_backup(&self, directory: &Path) {
-        self.shared.status.backup_requests.note_backup();
         let beat = || -> Result<State> {
             self.update_keepers()?;
             let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
