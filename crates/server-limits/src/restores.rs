@@ -56,3 +56,5 @@ pub const FREQUENT_RECORD_WRITES_BURST: u32 = 32;
 pub const FREQUENT_RECORD_WRITES_PER_MINUTE: u32 = 12;
 /// Maximum number of deletions from restores that a core keeps in memory (about 120 MiB). The oldest ones make room.
 pub const RESTORED_DELETIONS_MAX: usize = 1_000_000;
+/// Bytes of one user's writes to the device list after which a restore repeats no more of them. A change of devices takes a few KiB.
+pub const RESTORED_KEY_BYTES_PER_USER_MAX: usize = 1_024 * 1_024;

@@ -56,7 +56,7 @@ pub fn decide(
     check_time(login.at, times)?;
     check_nonce(known, login, nonces)?;
     let is_registered = known.is_some_and(|devices| devices.device(&login.device).is_some());
-    let adds_device = known.is_some() && !is_registered;
+    let adds_device = is_further_device(state, &login.device);
     let devices = state.devices.get_or_insert_default();
     let removed = register_device(devices, &login.device, is_connected, times.now)?;
     store_nonce(devices, login);
@@ -77,6 +77,11 @@ pub fn decide(
         events.extend(revoked.map(|revoked| Event::RevokedDevices { user: login.user.clone(), revoked }));
     }
     Ok(Accepted { events, waits_for_commit, cursor, removed, adds_device })
+}
+
+/// Returns `true` if `device` is new to a user who has had devices. A restore repeats only such registrations.
+pub(crate) fn is_further_device(state: &UserState, device: &DeviceId) -> bool {
+    state.devices.as_ref().is_some_and(|devices| devices.device(device).is_none())
 }
 
 /// Registers a device again that has first logged in `at` a time after a restored backup, so that it can be revoked. Returns the

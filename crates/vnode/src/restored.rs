@@ -53,12 +53,13 @@ impl KeyWrite {
     }
 
     pub(crate) fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        // The bytes are copied, so that a write does not keep its whole list of records in memory.
         Ok(Self {
             identity: reader.count()?,
             position: reader.count()?,
             generation: reader.u16()?,
-            name: Some(reader.sized()?).filter(|name| !name.is_empty()),
-            bytes: reader.sized()?,
+            name: Some(Bytes::copy_from_slice(&reader.sized()?)).filter(|name| !name.is_empty()),
+            bytes: Bytes::copy_from_slice(&reader.sized()?),
         })
     }
 }

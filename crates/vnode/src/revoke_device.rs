@@ -23,7 +23,6 @@ pub fn decide(
     if state.check_device(device).is_err() {
         return Ok(None);
     }
-    let now = times.now;
     let list = state.devices.as_mut().map(|devices| &mut devices.list).ok_or(ErrorCode::UnknownDevice)?;
     let index =
         list.iter().position(|registered| registered.name == *device).ok_or(ErrorCode::UnknownDevice)?;
@@ -31,8 +30,8 @@ pub fn decide(
     revoked.correct_dates(times);
     revoked.make_room(times.settled)?;
     list.remove(index);
-    revoked.list.push(RevokedDevice { name: device.clone(), at: now, cause });
+    revoked.list.push(RevokedDevice { name: device.clone(), at: times.latest(), cause });
     let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
-    let [devices, cursors] = attach::devices_events(state, user, now, chunk);
+    let [devices, cursors] = attach::devices_events(state, user, times.now, chunk);
     Ok(Some([revoked, devices, cursors]))
 }

@@ -108,6 +108,7 @@ fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore
     let recovery = admin(&server, "recover --user recovered");
     command(&server, &format!("backup --to {}", backups.display())).unwrap();
 
+    let lost_later = api.sign_in("kept", "phone", PASSWORD).unwrap();
     api.post("sign-out", &sessions[0], &json!({"user": "out"})).unwrap();
     admin(&server, &format!("revoke --user device --device {BROWSER}"));
     chats[2].ask("device_revoke", json!({"device": BROWSER}), "done");
@@ -142,6 +143,8 @@ fn each_withdrawal_closes_the_connection_ends_the_session_and_outlives_a_restore
     command(&server, &format!("restore {}", backups.display())).unwrap();
     server.restart();
     check(&server);
+    admin(&server, "revoke --user kept --device phone");
+    assert_eq!(chat(&server, &lost_later).wait_for("error")["name"], "device_revoked");
     admin(&server, "resume --user suspended");
     connected(&server, &Api::of(&server).sign_in("suspended", "new", PASSWORD).unwrap());
 }

@@ -30,6 +30,7 @@ use iris_worker::{Cell, Generation, Revocation};
 pub(super) use self::name::Contained;
 use self::name::{FULL, RecordName};
 pub(super) use self::writer::RecordWriter;
+use super::device_changes::KeyBytes;
 use crate::line::Beat;
 use crate::line::succession::Lineage;
 
@@ -120,10 +121,15 @@ impl Since {
         let whole = names.iter().filter(|name| !partial.contains(name.as_str()));
         let is_missing =
             |record: RecordName<'_>| lineage.includes(record.beat.as_ref()) && !contained.has(&record);
+        let mut key_bytes = KeyBytes::default();
         for name in whole.filter(|name| RecordName::parse(name).is_some_and(is_missing)) {
             let file = self.folder.join(name);
             match read_revocations(&file, name, &keys, ring.oldest_epoch()) {
-                Ok(revocations) => found.revocations.extend(revocations),
+                Ok(revocations) => {
+                    found
+                        .revocations
+                        .extend(revocations.into_iter().filter(|record| key_bytes.admit(record)));
+                }
                 Err(error) => found.unreadable.push(format!("{}: {error:#}", file.display())),
             }
         }

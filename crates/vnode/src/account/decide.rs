@@ -399,10 +399,16 @@ impl Deciding<'_> {
             authenticated_at,
         };
         self.grant(&session)?;
+        let adds_device = attach::is_further_device(self.state, &session.device);
         let devices = self.state.devices.get_or_insert_default();
         let removed =
             attach::register_device(devices, &session.device, self.situation.is_connected, self.now)
                 .map_err(Refusal::new)?;
+        self.changes.registration = adds_device.then(|| Revocation {
+            user: self.situation.user.clone(),
+            at: now,
+            revoked: Revoked::Registration(session.device.clone()),
+        });
         self.end_sessions(|other| other.device == session.device || Some(&other.device) == removed.as_ref());
         self.removed = removed;
         self.active_account()?.sessions.push(session.clone());

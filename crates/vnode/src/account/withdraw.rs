@@ -15,6 +15,8 @@ pub struct Changes {
     pub events: Vec<Event>,
     /// Rights that the events withdraw. They are reported after the commit, so that a restore cannot give them back.
     pub revocations: Vec<Revocation>,
+    /// Record of a further device. It is reported too, so that the device can be revoked after a restore.
+    pub registration: Option<Revocation>,
 }
 
 /// Refuses a session that has not been used for too long. If only a doubtful clock says so, the refusal is temporary, because

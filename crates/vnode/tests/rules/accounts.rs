@@ -104,7 +104,8 @@ impl Anna {
         assert_eq!(AccountAnswer::decode(&decision.answer.encode()).as_ref(), Ok(&decision.answer));
         self.store(&decision.changes.events);
         assert_eq!(state.account, self.state().account, "a change is not stored");
-        self.revocations.extend(decision.changes.revocations);
+        self.revocations
+            .extend(decision.changes.revocations.into_iter().chain(decision.changes.registration));
         match decision.answer {
             AccountAnswer::Refused(refusal) if decision.changes.events.is_empty() => Err(refusal),
             AccountAnswer::Refused(refusal) => panic!("events despite {refusal}"),
@@ -313,6 +314,15 @@ fn link_code_and_challenge_work_once_but_their_call_can_be_repeated() {
         assert_eq!(anna.call(call(session("laptop", 2))), Ok(first));
         assert!(anna.call(call(session("thief", 3))).is_err());
     }
+}
+
+#[test]
+fn device_that_has_signed_in_after_a_backup_is_known_after_its_restore() {
+    let backup = Anna::new();
+    let mut anna = backup.clone();
+    anna.sign_in(session("laptop", 2), None).unwrap();
+    let devices = anna.restored_from(&backup, false).state().devices.unwrap();
+    assert!(devices.device(&device("laptop")).is_some());
 }
 
 #[test]

@@ -1,10 +1,12 @@
 //! Logins, cursors and pages of the inbox.
 
 use iris_server_limits::{NONCES_PER_USER_MAX, NONCES_STORED_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::keys::RevocationCause;
 use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::{CursorCheck, Login, TokenInfo};
 use iris_types::{Cursor, ErrorCode, Fingerprint, Monotonic, Offset, Timestamp};
 use iris_vnode::revocation::{Revocation, Revoked};
+use iris_vnode::revoke_device;
 use iris_vnode::{
     ChunkNumber, Event, Nonces, Times, UserState, acknowledge, attach, read_inbox, revoke_tokens,
 };
@@ -349,4 +351,19 @@ fn repeated_registration_lets_a_device_be_revoked_and_displaces_revives_and_crea
     let added =
         (0..DEVICES_PER_USER_MAX).filter(|number| registers(&mut state, &format!("n{number}"))).count();
     assert_eq!(added, DEVICES_PER_USER_MAX - 2);
+}
+
+#[test]
+fn device_that_is_revoked_while_the_clock_is_behind_cannot_use_its_unbound_token_later() {
+    let behind = Times { expected: Timestamp(NOW), ..times(NOW - YEAR_MS) };
+    let mut state = state();
+    let log_in = |state: &mut UserState, name: &str, nonce: u8| {
+        let token = TokenInfo { is_bound: false, ..login().token };
+        let login = Login { device: device(name), nonce: [nonce; 16], token, ..login() };
+        attach::decide(state, &login, &Nonces::default(), |_| false, times(NOW), Some(ChunkNumber(2))).err()
+    };
+    assert_eq!(log_in(&mut state, "phone", 1), None);
+    let cause = RevocationCause::Lost;
+    revoke_device::decide(&mut state, &user("a"), &device("phone"), cause, behind, ChunkNumber(2)).unwrap();
+    assert_eq!(log_in(&mut state, "other", 2), Some(ErrorCode::TokenRevoked));
 }

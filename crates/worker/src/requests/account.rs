@@ -176,6 +176,9 @@ fn commit_changes(
         return cx.defect("an account of a user who is not in memory");
     };
     commit_events(vnodes, cx, (vnode, slot), changes.events);
+    if let Some(registration) = changes.registration {
+        after_commit(cx, chunk, Effect::Revoked(Box::new(registration)));
+    }
     if !changes.revocations.is_empty() {
         for revocation in changes.revocations {
             after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));

@@ -87,7 +87,7 @@ pub(crate) fn commit_revocation(
     };
     let is_new = events.is_some();
     let is_reported = is_new || report == Report::Always;
-    let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.now, revoked }));
+    let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.latest(), revoked }));
     for event in events.into_iter().flatten().chain(ended.events) {
         let is_left_out = matches!(event, Event::RevokedDevices { .. });
         if !(is_left_out && is_planted(Bug::RevocationNotStored)) {
