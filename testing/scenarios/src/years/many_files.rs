@@ -60,8 +60,8 @@ fn measure(world: &mut World, present: usize, count: usize) -> Result<[Cost; 2]>
         let message = json!({"text": "", "file": {"path": path}});
         world.laptop(Person::Alice)?.ask_in(Chat::Direct, "send", message)?;
     }
-    // A repair seals the newest files.
-    world.server.run(&["repair", "--from", &world.backups.path()])?;
+    // A repair seals the newest files. It reads all, which can take longer than a step of a plan may.
+    world.server.measure(&["repair", "--from", &world.backups.path()])?;
     world.stop()?;
 
     let backups = world.server.file(&format!("backups-of-{count}"));
