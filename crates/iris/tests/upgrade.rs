@@ -17,6 +17,11 @@ fn command(server: &Configured, arguments: &[&str]) -> (Option<i32>, String) {
     (code, text + &error)
 }
 
+/// Moves `backups` to a new name in `folder`. A removal could fail, because a running server writes its note there.
+fn take_away(backups: &Path, folder: &Path) {
+    std::fs::rename(backups, folder.join("taken-away")).unwrap();
+}
+
 fn back_up(server: &Configured, to: &Path) {
     let (code, text) = command(server, &["backup", "--to", to.to_str().unwrap()]);
     assert_eq!(code, Some(0), "{text}");
@@ -146,7 +151,7 @@ fn server_without_any_backup_keeps_the_last_two_beside_its_data_until_they_are_r
     assert!(server.log().contains(&format!("rm -r {}\n", backups.display())), "{}", server.log());
     assert_eq!(server.log().matches("older backups removed from").count(), 1, "{}", server.log());
 
-    std::fs::remove_dir_all(&backups).unwrap();
+    take_away(&backups, folder.path());
     let (code, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "a"]);
     assert!(code == Some(0) && !text.contains("warning"), "{text}");
     assert_eq!(upgrade(&mut server), 1);
@@ -162,7 +167,7 @@ fn directory_of_the_operator_may_have_the_name_of_the_one_beside_the_data() {
     server.start();
     assert_eq!(names(&backups).len(), 2);
 
-    std::fs::remove_dir_all(&backups).unwrap();
+    take_away(&backups, folder.path());
     let (_, text) = command(&server, &["admin", "revoke", "--user", "alice", "--device", "a"]);
     assert!(text.contains("not recorded beside the backups"), "{text}");
 }
