@@ -396,7 +396,7 @@ test('an administrator sees whose files take the room, and frees it, but not tha
   await assertAccessible(page, 'removal of files');
   await enter(page, '[name=word]', 'fabian');
   await page.waitForSelector('text=Removed:');
-  await page.waitForSelector('.row:only-child:has-text("Frieda Lang")');
+  await page.waitForSelector('main:has(.row:has-text("Frieda Lang")):not(:has(.row:has-text("Fabian Roth")))');
   await owner.getByRole('button', { name: 'Save for-frieda.bin' }).click();
   await owner.waitForSelector('text=This file is no longer on the server');
   await open(page, 'audit/fabian', 'Audit log');
