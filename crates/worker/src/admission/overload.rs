@@ -53,6 +53,13 @@ pub(crate) fn may_use_reserve(cx: &Context, body: &Body) -> bool {
     is_deletion && cx.admission.read_only && has_memory && change_refusal(cx).is_none()
 }
 
+/// Returns the reason to refuse a deletion that has passed [`may_use_reserve`], but is not known to remove something. Returns
+/// `None` for other messages, and while the disk has room.
+pub(crate) fn deletion_refusal(cx: &Context, body: &Body) -> Option<Refusal> {
+    let needs_reserve = cx.admission.read_only && !body.attributes().removes.is_empty();
+    needs_reserve.then(|| Refusal::after(ErrorCode::StorageFull, STORAGE_FULL_RETRY_MS))
+}
+
 /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit, a flush or a
 /// merge. The driver may hold requests back until this returns `false`. Returns `false` while the disk is full,
 /// because waiting would not help then.

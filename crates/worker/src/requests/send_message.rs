@@ -7,7 +7,7 @@ use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber};
 
-use crate::admission::overload::overload_refusal;
+use crate::admission::overload::deletion_refusal;
 use crate::admission::send_quota::consume_quota_in;
 use crate::answers::{after_commit, answer_caller, is_critical, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
@@ -47,12 +47,10 @@ pub(crate) fn decide_send(
     mut lookups: DedupLookup,
 ) {
     // The disk's reserve is only for deletions that remove something. The stream of another cell takes no refusal.
-    if cx.admission.read_only
+    if let Some(refusal) = deletion_refusal(cx, &send.body)
         && lookups.targets.is_empty()
         && lookups.accepted.is_none()
-        && !send.body.attributes().removes.is_empty()
         && TwinStream::behind(caller.session).is_none()
-        && let Some(refusal) = overload_refusal(cx)
     {
         return refuse(cx, caller, refusal, ChunkNumber::default());
     }

@@ -11,7 +11,7 @@ use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::{DedupLookup, check_id};
 
 use crate::admin::{AdminCommand, GroupCommand};
-use crate::admission::overload::{BUSY_RETRY_MS, change_refusal};
+use crate::admission::overload::{BUSY_RETRY_MS, change_refusal, deletion_refusal};
 use crate::admission::send_quota::consume_quota;
 use crate::answers::refuse;
 use crate::commands::{Caller, ConversationCommand, QueuedCommand};
@@ -68,7 +68,11 @@ pub(crate) fn pass_to_home(
             queue_again(vnodes, cx, (stream, home), caller, send)
         }
         ConversationCommand::Send(send) if is_queued(&send, cx.clocks.now) => {
-            queue_message(vnodes, cx, (vnode, home), &caller, send)
+            match deletion_refusal(cx, &send.body) {
+                // Only the home knows if a deletion removes something.
+                Some(refusal) => refuse(cx, &caller, refusal, ChunkNumber::default()),
+                None => queue_message(vnodes, cx, (vnode, home), &caller, send),
+            }
         }
         command => {
             if command.id().is_some() {

@@ -1,12 +1,13 @@
 //! Deletions in conversations with members in several cells.
 
 use iris_types::request::Request;
-use iris_types::{RemovedMessage, Seq};
+use iris_types::{ErrorCode, RemovedMessage, Seq};
+use iris_worker::Input;
 
 use super::regions::Regions;
 use crate::removals::{STUB, removing};
 use crate::stored_bytes::{HOUR, secret};
-use crate::world::{message, small};
+use crate::world::{message, refused, small};
 
 #[test]
 fn deleted_messages_leave_twins_and_queues_and_do_not_move_with_a_home() {
@@ -90,4 +91,22 @@ fn queued_message_leaves_a_cell_that_never_learns_of_its_deletion() {
     for (cell, world) in regions.cells.iter().enumerate() {
         assert!(!world.store_contains(&text), "cell {cell} has the text");
     }
+}
+
+#[test]
+fn deletion_is_not_queued_on_a_nearly_full_disk() {
+    let mut regions = Regions::new(2, small());
+    let anna = regions.user_in(0, "anna");
+    let bert = regions.user_in(1, "bert");
+    let id = regions.id();
+    regions.queue(&bert, message(id, &anna, "text"));
+    regions.pass(1_000);
+    let deletion = removing(message(regions.id(), &anna, "deletion"), &[RemovedMessage::new(Seq(1), id)]);
+    regions.home(&bert).tell_all(|| Input::ReadOnly(true));
+    let answer = regions.ask(&bert, Request::SendMessage(deletion.clone()));
+    assert_eq!(refused(answer), Some(ErrorCode::StorageFull));
+    regions.home(&bert).tell_all(|| Input::ReadOnly(false));
+    regions.queue(&bert, deletion);
+    regions.pass(1_000);
+    assert_eq!(regions.texts(&anna), [STUB, "deletion"]);
 }
