@@ -4,8 +4,9 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -15,6 +16,8 @@ use crate::process::{Running, TIME_LIMIT};
 
 /// Labels whose values depend on the build or the machine.
 const VARYING_LABELS: [&str; 2] = ["version", "worker"];
+/// Pause between two looks at the metrics.
+const POLL: Duration = Duration::from_millis(20);
 
 /// A running `iris dev` on free ports of this machine.
 pub(crate) struct Server {
@@ -51,7 +54,16 @@ impl Server {
 
     /// Lists the metrics with their types and labels.
     pub(crate) fn metrics(&self) -> Result<Facts> {
-        Ok(self.page("/metrics")?.lines().filter_map(metric).collect())
+        for _ in 0..TIME_LIMIT.div_duration_f64(POLL) as u32 {
+            let facts: Facts = self.page("/metrics")?.lines().filter_map(metric).collect();
+            // A server is ready before it has counted its files. Releases up to 0.3 do not count them.
+            if facts.contains("iris_files{}") || !facts.contains("iris_files: gauge") {
+                return Ok(facts);
+            }
+            #[allow(clippy::disallowed_methods, reason = "it polls another process")]
+            std::thread::sleep(POLL); // poll
+        }
+        bail!("the server does not count its files")
     }
 
     /// Returns the body of a page for operators.
