@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Mutex, PoisonError};
 
-use iris_client::{Event, Update};
+use iris_client::internal::Report;
 use iris_client_commands::Output;
 use iris_types::limits::UNDELIVERED_ENTRIES_MAX;
 use pyo3::prelude::*;
@@ -55,8 +55,8 @@ impl Output for Delivery<'_> {
         }
     }
 
-    fn observe(&mut self, update: &Update) {
-        if let Update::Event(Event::ConnectFailed(error)) = update {
+    fn observe(&mut self, report: &Report) {
+        if let Report::ConnectFailed(error) = report {
             // If the event loop has ended, nobody needs the reason.
             let _ = self.write(json!({"connect_failed": {"reason": error.to_string()}}));
         }

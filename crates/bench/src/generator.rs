@@ -321,7 +321,6 @@ impl Generator {
             for output in outputs.drain(..) {
                 match output {
                     Output::Connect { at } => device.connect_at = Some(at),
-                    Output::Notice(_) => {}
                     Output::Disconnect => {
                         device.give_up_at = None;
                         disconnect(&mut device.transport, index, app);

@@ -273,9 +273,12 @@ impl Recorder {
                 self.fact(index, Fact::Send(fact));
             }
             Outcome::Accepted => self.fact(index, Fact::Send(SendFact::Info { message })),
-            Outcome::Failed(refusal) => {
+            Outcome::Failed(failure) => {
                 self.tally.refused += 1;
-                self.fact(index, Fact::Send(SendFact::Fail { message, code: refusal.code as u16 }));
+                self.fact(
+                    index,
+                    Fact::Send(SendFact::Fail { message, code: failure.to_released().code as u16 }),
+                );
             }
         }
     }
@@ -296,7 +299,9 @@ impl Recorder {
                 RepeatFact::Ok { message, body, conversation, seq: seq.0 }
             }
             Outcome::Accepted => return, // Repetitions have the default durability.
-            Outcome::Failed(refusal) => RepeatFact::Fail { message, body, code: refusal.code as u16 },
+            Outcome::Failed(failure) => {
+                RepeatFact::Fail { message, body, code: failure.to_released().code as u16 }
+            }
         };
         self.fact(index, Fact::Repeat(fact));
     }

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use iris_client::event::Failure;
 use iris_client::{
-    Client, ClientError, ContentError, FileInfo, MetadataFallback, NewFile, Reference, Target, Transfer,
-    TransferError, TransferState,
+    Client, ClientError, FileInfo, MetadataFallback, NewFile, Reference, Target, Transfer, TransferError,
+    TransferState,
 };
+use iris_client_core::ContentError;
 use iris_client_json::{BadCommand, ErrorEvent};
-use iris_types::ErrorCode;
+use iris_types::{ErrorCode, Refusal};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use tokio::task::JoinSet;
@@ -123,8 +125,11 @@ pub(crate) fn event(transfer: &Transfer) -> Option<(&'static str, Value)> {
 
 fn error_event(error: &TransferError) -> ErrorEvent {
     match error {
-        TransferError::Refused(refusal) => (*refusal).into(),
-        TransferError::Content(error) => (*error).into(),
+        TransferError::Refused(refusal) => Refusal::from(*refusal).into(),
+        TransferError::Failed(Failure::Refused { code, retry_after_ms, .. }) => {
+            Refusal::after(*code, *retry_after_ms).into()
+        }
+        TransferError::Content(error) => ContentError::from(*error).into(),
         error => ErrorEvent {
             code: 0,
             name: error.name().to_owned(),

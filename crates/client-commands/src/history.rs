@@ -5,7 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use iris_client::{ClientEvent, HistoryFrom, HistoryQuery, HookChange, QueryNumber};
+use iris_client::{HistoryFrom, HistoryQuery, HookChange, QueryNumber};
+use iris_client_core::ClientEvent;
 use iris_types::Seq;
 
 /// The running queries of `history` commands. The client bounds their number.

@@ -5,10 +5,10 @@ mod commands;
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
-use iris_client::{
-    Client, Closed, ConversationId, DeviceId, ErrorCode, Events, QueryNumber, TransferState, Update, UserId,
-};
+use iris_client::internal::Report;
+use iris_client::{Client, Closed, ConversationId, DeviceId, Events, QueryNumber, TransferState, UserId};
 use iris_client_json::{Command, EventCodec, Line};
+use iris_types::ErrorCode;
 use serde_json::Value;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, sleep_until};
@@ -39,8 +39,8 @@ pub struct Ended {
 }
 
 /// Returns `true` if a transfer has advanced. The end of a chat waits for transfers as long as they do.
-pub const fn is_progress(update: &Update) -> bool {
-    matches!(update, Update::Transfer(transfer) if !matches!(transfer.state, TransferState::Interrupted(_)))
+pub const fn is_progress(report: &Report) -> bool {
+    matches!(report, Report::Transfer(transfer) if !matches!(transfer.state, TransferState::Interrupted(_)))
 }
 
 /// Runs until the program sends `quit` or closes `inputs`, or until the server refuses the device for good. Then closes the
@@ -106,10 +106,10 @@ async fn close(
         let time_limit = if is_being_read { READ_TIME_LIMIT } else { LAST_EVENTS_TIME };
         tokio::select! {
             biased;
-            update = events.next_update_kept() => match update {
+            report = events.report_kept() => match report {
                 // After a failed write the script has probably ended. Unconfirmed events are repeated at the next
                 // start.
-                Some(update) => written = written.and(writer.update(update)),
+                Some(report) => written = written.and(writer.report(report)),
                 None => break,
             },
             result = &mut closing, if closed.is_none() => closed = Some(result?),
@@ -153,9 +153,9 @@ impl<O: Output> Script<O> {
             let is_being_read = self.writer.is_being_read();
             let input = tokio::select! {
                 biased;
-                update = events.next_update_kept() => {
-                    let Some(update) = update else { break }; // The client has stopped.
-                    self.update(update).await?;
+                report = events.report_kept() => {
+                    let Some(report) = report else { break }; // The client has stopped.
+                    self.report(report).await?;
                     continue;
                 }
                 Some((download, found)) = self.lookups.next() => {
@@ -175,7 +175,7 @@ impl<O: Output> Script<O> {
                 }
                 Some(Input::Barrier(reference)) => self.writer.done(Some(&reference))?,
                 Some(Input::HistoryPage { query, reference }) => {
-                    let asked = self.client.ask(iris_client::Query::History(query)).await;
+                    let asked = self.client.ask_core(iris_client_core::Query::History(query)).await;
                     self.expect(asked, reference)?;
                 }
                 Some(Input::CreateGroup { id, group, reference }) => {
@@ -196,24 +196,17 @@ impl<O: Output> Script<O> {
         {
             self.writer.confirm_handled(events);
             tokio::select! {
-                update = events.next_update_kept() => {
-                    let Some(update) = update else { break }; // The client has stopped.
-                    if is_progress(&update) {
+                report = events.report_kept() => {
+                    let Some(report) = report else { break }; // The client has stopped.
+                    if is_progress(&report) {
                         deadline = Instant::now() + QUIT_TIME_LIMIT;
                     }
-                    self.update(update).await?;
+                    self.report(report).await?;
                 }
                 Some((download, found)) = self.lookups.next() => self.download(download, found).await?,
                 () = sleep_until(deadline) => break,
             }
         }
         Ok(deadline)
-    }
-
-    async fn update(&mut self, update: Update) -> Result<()> {
-        match update {
-            Update::Event(event) => self.event(event).await,
-            update => self.writer.update(update),
-        }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use iris_client::Update;
+use iris_client::internal::Report;
 use serde_json::Value;
 
 /// Method by which the loop learns which events a program has. The client repeats the others at its next start.
@@ -22,8 +22,8 @@ pub trait Output {
     /// The program takes no more events. That ends the loop.
     fn write(&mut self, event: Value) -> io::Result<()>;
 
-    /// Sees each update of the client before its events are written, for example to tell a person about it.
-    fn observe(&mut self, _update: &Update) {}
+    /// Sees each report of the client before its events are written, for example to tell a person about it.
+    fn observe(&mut self, _report: &Report) {}
 
     /// Returns the position behind the last written event, in a unit of the output's choice. It never falls.
     fn written(&self) -> u64 {

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use iris_client::request::RevokeDevice;
-use iris_client::{
-    ClientEvent, DeviceId, EncryptionEvent, EncryptionQuery, ErrorCode, Event, Outcome, Query, QueryNumber,
-    Refusal, Request, SettledMessage, Transfer, TransferNumber, TransferState,
-};
+use iris_client::{DeviceId, QueryNumber, Transfer, TransferNumber, TransferState};
+use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Outcome, Query, SettledMessage};
+use iris_types::request::{Request, RevokeDevice};
+use iris_types::{ErrorCode, Refusal};
 
 /// Count of everything that a chat was told to do and has not done.
 #[derive(Debug, Default)]
@@ -50,8 +49,8 @@ impl Tally {
         self.abandoned += count;
     }
 
-    /// Records that a notice has answered `query`.
-    pub fn answered(&mut self, query: QueryNumber) {
+    /// Records that no command waits for the answer to `query` any more.
+    pub(crate) fn answered(&mut self, query: QueryNumber) {
         self.unanswered.remove(&query);
     }
 
@@ -70,11 +69,12 @@ impl Tally {
         }
     }
 
-    pub fn observe(&mut self, event: &Event) {
-        let Event::Machine(event) = event else { return }; // The client tries again, or the chat ends with an error.
+    pub fn observe(&mut self, event: &ClientEvent) {
         let answers_command = event.answers().is_some_and(|query| self.unanswered.remove(&query));
         match event {
-            ClientEvent::QueryFailed { .. } | ClientEvent::Encryption(EncryptionEvent::Failed { .. }) => {
+            ClientEvent::QueryFailed { .. }
+            | ClientEvent::Encryption(EncryptionEvent::Failed { .. })
+            | ClientEvent::Hooks { result: Err(_), .. } => {
                 self.refused_commands += usize::from(answers_command);
             }
             ClientEvent::Settled(SettledMessage { outcome: Outcome::Failed(_), .. }) => {

@@ -1,11 +1,10 @@
-//! Converts the updates of the client into JSON events, and gives them to the output.
+//! Converts the reports of the client into JSON events, and gives them to the output.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client::{
-    ClientEvent, Event, Events, HandledUpTo, Notice, QueryNumber, TimelineNotice, Transfer, TransferNumber,
-    Update,
-};
+use iris_client::internal::Report;
+use iris_client::{Events, HandledUpTo, QueryNumber, TimelineNotice, Transfer, TransferNumber};
+use iris_client_core::ClientEvent;
 use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec, reference_value};
 use serde_json::{Value, json};
 
@@ -84,49 +83,36 @@ impl<O: Output> Writer<O> {
         self.confirmations.is_being_read(&self.output)
     }
 
-    pub(crate) fn update(&mut self, update: Update) -> Result<()> {
-        self.output.observe(&update);
-        match update {
-            Update::Event(event) => self.event(event),
-            Update::Transfer(transfer) => self.transfer(&transfer),
-            Update::Notice(Notice::Timeline(notice)) => self.timeline(notice),
-            Update::Notice(ref notice @ Notice::Hooks { query, ref result, .. }) => {
-                self.tally.answered(query);
-                self.tally.refused_commands += usize::from(result.is_err());
-                let reference = self.references.remove(&query);
-                self.codec.notice(notice).map_or(Ok(()), |event| self.line(&event, reference.as_ref()))
-            }
-            Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
-            Update::Notice(notice) => {
-                self.codec.notice(&notice).map_or(Ok(()), |event| self.line(&event, None))
-            }
-            _ => Ok(()),
-        }
-    }
-
-    fn event(&mut self, event: Event) -> Result<()> {
-        self.tally.observe(&event);
-        match event {
-            Event::Machine(event) => {
-                let mark = event.mark();
-                let is_confirmed = mark.is_some_and(|mark| !matches!(mark, HandledUpTo::Query(_)));
-                self.number = if is_confirmed { self.confirmations.next_number() } else { None };
-                self.machine(&event)?;
-                self.number = None;
-                if let Some(mark) = mark {
-                    self.confirmations.keep(mark, &self.output);
-                }
-                Ok(())
-            }
+    pub(crate) fn report(&mut self, report: Report) -> Result<()> {
+        self.output.observe(&report);
+        match report {
+            Report::Core(event) => self.event(&event),
+            Report::Transfer(transfer) => self.transfer(&transfer),
             // The script has already got the event `disconnected`, and the client tries to connect again by itself.
-            Event::ConnectFailed(_) => Ok(()),
-            Event::DatabaseFailed(error) => Err(Error::Database(error)),
-            Event::Panicked => Err(Error::Panicked),
+            Report::ConnectFailed(_) => Ok(()),
+            Report::DatabaseFailed(error) => Err(Error::Database(error)),
+            Report::Panicked => Err(Error::Panicked),
         }
     }
 
-    pub(crate) fn losses(&mut self, notices: &[Notice], reference: Option<&Value>) -> Result<()> {
-        self.line(&self.codec.losses(notices), reference)
+    fn event(&mut self, event: &ClientEvent) -> Result<()> {
+        self.tally.observe(event);
+        if self.codec.remember(event) {
+            return Ok(());
+        }
+        let mark = event.mark();
+        let is_confirmed = mark.is_some_and(|mark| !matches!(mark, HandledUpTo::Query(_)));
+        self.number = if is_confirmed { self.confirmations.next_number() } else { None };
+        self.lines(event)?;
+        self.number = None;
+        if let Some(mark) = mark {
+            self.confirmations.keep(mark, &self.output);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn losses(&mut self, losses: &[ClientEvent], reference: Option<&Value>) -> Result<()> {
+        self.line(&self.codec.losses(losses), reference)
     }
 
     pub(crate) fn done(&mut self, reference: Option<&Value>) -> Result<()> {
@@ -137,19 +123,6 @@ impl<O: Output> Writer<O> {
     pub(crate) fn error(&mut self, error: impl Into<ErrorEvent>, reference: Option<&Value>) -> Result<()> {
         self.tally.refused_commands += 1;
         self.line(&JsonEvent::Error(error.into()), reference)
-    }
-
-    fn timeline(&mut self, notice: TimelineNotice) -> Result<()> {
-        let reference = match (notice.answers(), &notice) {
-            (Some(query), _) => {
-                self.tally.answered(query);
-                self.references.remove(&query)
-            }
-            (None, TimelineNotice::Found { query, .. }) => self.references.get(query).cloned(),
-            (None, _) => None,
-        };
-        let event = self.codec.notice(&Notice::Timeline(notice));
-        event.map_or(Ok(()), |event| self.line(&event, reference.as_ref()))
     }
 
     fn transfer(&mut self, transfer: &Transfer) -> Result<()> {
@@ -168,12 +141,18 @@ impl<O: Output> Writer<O> {
         Ok(())
     }
 
-    fn machine(&mut self, event: &ClientEvent) -> Result<()> {
+    /// Writes the JSON events for an event of the client core. Those of an answer get the `ref` of its command.
+    fn lines(&mut self, event: &ClientEvent) -> Result<()> {
         let answered = event.answers();
         let is_ignored = answered.is_some_and(|query| self.ignored.remove(&query));
-        let reference = match event {
-            ClientEvent::HistoryPage { query, .. } => self.references.get(query).cloned(),
-            _ => answered.and_then(|query| self.references.remove(&query)),
+        let reference = match (answered, event) {
+            (Some(query), _) => self.references.remove(&query),
+            (
+                None,
+                ClientEvent::HistoryPage { query, .. }
+                | ClientEvent::Timeline(TimelineNotice::Found { query, .. }),
+            ) => self.references.get(query).cloned(),
+            (None, _) => None,
         };
         if is_ignored && !matches!(event, ClientEvent::QueryFailed { .. }) {
             return Ok(());

@@ -17,7 +17,7 @@ use crate::link::{AfterRefusal, after_refusal};
 use crate::load::ServerLoad;
 use crate::pending_query::{Fate, SendLookupResult};
 use crate::request::RequestPurpose;
-use crate::{ClientCore, ClientEvent, MessageNumber, Now, Outcome, Output, QueryNumber};
+use crate::{ClientCore, ClientEvent, Failure, MessageNumber, Now, Outcome, Output, QueryNumber};
 
 impl ClientCore {
     /// Processes events of the connection. If an event makes the client close the connection, the events after it are
@@ -422,12 +422,12 @@ impl ClientCore {
         }
     }
 
-    pub(crate) fn fail(&mut self, number: MessageNumber, refusal: Refusal) {
-        let refusal = self.reason_of(number, refusal);
+    pub(crate) fn fail(&mut self, number: MessageNumber, failure: impl Into<Failure>) {
+        let failure = self.reason_of(number, failure.into());
         if self.outbox.is_repeat(number) {
-            self.repeat_refused(number, refusal.code);
-        } else if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs) {
-            self.encrypted_settled(&unsent, Outcome::Failed(refusal));
+            self.repeat_refused(number, failure);
+        } else if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(failure), &mut self.outputs) {
+            self.encrypted_settled(&unsent, Outcome::Failed(failure));
         }
     }
 
@@ -441,14 +441,14 @@ impl ClientCore {
                     now,
                 );
             }
-            Fate::Settled(Outcome::Failed(refusal)) => self.fail(number, refusal),
+            Fate::Settled(Outcome::Failed(failure)) => self.fail(number, failure),
             Fate::Missing => {
                 let new_id = new_message_id(&self.clock, &mut self.random, now);
                 if !self.outbox.not_committed(number, new_id, &mut self.outputs) {
-                    self.fail(number, ErrorCode::IdTooOld.into());
+                    self.fail(number, ErrorCode::IdTooOld);
                 }
             }
-            Fate::Unknown | Fate::Settled(Outcome::Accepted) => self.fail(number, ErrorCode::IdTooOld.into()),
+            Fate::Unknown | Fate::Settled(Outcome::Accepted) => self.fail(number, ErrorCode::IdTooOld),
         }
     }
 

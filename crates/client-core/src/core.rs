@@ -199,7 +199,7 @@ impl ClientCore {
         let number = self.outbox.accept(message, new_id, &mut self.outputs)?;
         // It fails in the store that accepts it, so that no later start sends it, and the application keeps its text.
         if let Err(error) = fits {
-            self.outbox.settle(number, Outcome::Failed(error.refusal()), &mut self.outputs);
+            self.outbox.settle(number, Outcome::Failed(error.into()), &mut self.outputs);
         }
         Ok(number)
     }
@@ -434,7 +434,6 @@ impl ClientCore {
     fn run_after_stored(&mut self, after: AfterStored) {
         match after {
             AfterStored::Event(event) => self.outputs.event(event),
-            AfterStored::Notice(notice) => self.outputs.push(Output::Notice(notice)),
             AfterStored::Lost(number) => self.report_lost(number),
             AfterStored::MessageStored(number) => {
                 self.outbox.row_stored(number);

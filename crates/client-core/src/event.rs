@@ -1,6 +1,8 @@
 //! Outputs of the client core: work for the driver, and events for the application.
 
 use bytes::Bytes;
+use iris_types::files::{FileRefusal, FileTicket};
+use iris_types::hook::{Hook, HookRefusal, HookSecret};
 use iris_types::{
     ConversationId, ConversationState, ConversationSummary, DeviceSummary, GroupReceipt, GroupSummary,
     HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, Receipt, ReceiptPage,
@@ -8,7 +10,8 @@ use iris_types::{
 };
 
 use crate::{
-    DecryptedNumber, EncryptionEvent, MessageNumber, Notice, SettledMessage, StoreOperation, StoreToken,
+    Content, DecryptedNumber, EncryptionEvent, FirstKey, KeyChange, LostMessage, MessageNumber,
+    SettledMessage, StoreOperation, StoreToken, TimelineNotice,
 };
 
 /// Work for the driver. The driver has to carry out the outputs in their order.
@@ -24,8 +27,6 @@ pub enum Output {
     Store { token: StoreToken, operations: Vec<StoreOperation> },
     /// Pass an event to the application, in the order of these outputs.
     Event(ClientEvent),
-    /// Pass a notice to the application, if it asks for them.
-    Notice(Notice),
 }
 
 /// Number that matches a query to the events that answer it. Later queries have greater numbers. The numbering restarts
@@ -114,6 +115,57 @@ pub enum ClientEvent {
     Stopped(Refusal),
     /// The connection has ended or could not be opened. Not repeated until the next [`ClientEvent::Ready`].
     Disconnected,
+    /// These users of a conversation cannot read encrypted messages, because none of their clients encrypts. Occurs when
+    /// this device is about to encrypt there, once for each start and set of users.
+    ///
+    /// Unless `is_encrypted` is set, messages wait until these users have keys, or until
+    /// [`crate::EncryptionQuery::AllowPlainText`] decides.
+    CannotRead { with: Target, users: Vec<UserId>, is_encrypted: bool },
+    /// The message `number` is sent, but these other members have no copy of its key for their accounts. Occurs before its
+    /// [`Self::Settled`], unless both lists are empty.
+    ///
+    /// Those in `without_keys` read it on devices that are in use now, or get its key when another member is online.
+    Reach { number: MessageNumber, with: Target, without_keys: Vec<UserId>, first_keys: Vec<FirstKey> },
+    /// These members have only an invitation key. Occurs before the answer to an [`crate::EncryptionQuery::Conversation`], if
+    /// there are any.
+    FirstKeys { query: QueryNumber, with: Target, first_keys: Vec<FirstKey> },
+    /// All places in a conversation at which a user's keys have changed. The list replaces the one before. Occurs when it
+    /// changes, and with each answer to [`crate::EncryptionQuery::Conversation`] unless it is empty.
+    KeysChanged { with: Target, changes: Vec<KeyChange> },
+    /// The setting of [`crate::ClientCore::set_strict`], as the answer to that method or to [`crate::ClientCore::ask_strict`].
+    Strict { query: QueryNumber, is_on: bool },
+    /// A restore of the server has lost a message that it had acknowledged, and this device does not repeat it. Occurs once.
+    /// The message stays among the losses that the client lists, until it is sent again or discarded.
+    Lost(LostMessage),
+    /// A restore of the server has undone the removal or departure of a user at the time `at`. If `is_encrypted` is set, this
+    /// device gives the user no keys. Occurs once. The user stays among the losses until they are out again or admitted anew.
+    BroughtBack { group: ConversationId, user: UserId, at: Timestamp, is_encrypted: bool },
+    /// A [`Self::Lost`] or [`Self::BroughtBack`] of this conversation no longer applies.
+    LossEnded { with: Target },
+    /// A message that this device has sent or received before a restore of the server is back in the history, with a new `seq`
+    /// and time. No [`Self::Message`] announces it again, so an application that shows the history adds it there.
+    Repeated { with: Target, entry: HistoryEntry },
+    /// The server's overload level has changed. It is 0 without overload and without a connection, and at most 5 so far.
+    ///
+    /// From level 1 the client sends no typing notices. From level 2 it reports watched users as hidden, and watches them
+    /// again afterwards. From level 4 `is_busy` is set: answers and messages may take long, so tell the user. The client
+    /// repeats all requests by itself.
+    Load { level: u8, is_busy: bool },
+    /// An answer to [`crate::ClientCore::ask_timeline`], or a change of the timeline.
+    Timeline(TimelineNotice),
+    /// Another user or device has sent an edit, a reaction, a deletion or a timer. No [`Self::Message`] announces these. Only edits by
+    /// the target's author occur, and only deletions by the author or with the server's consent.
+    Changed { with: Target, from: UserId, seq: Seq, id: MessageId, sent_at: Timestamp, content: Content },
+    /// The answer to [`crate::ClientCore::create_file`] or [`crate::ClientCore::open_file`].
+    FileTicket { query: QueryNumber, result: Result<FileTicket, FileRefusal> },
+    /// The answer to [`crate::ClientCore::ask_hooks`]: the group's webhooks after the query, oldest first. `secret` is that of
+    /// the webhook which the query asks to add.
+    Hooks {
+        query: QueryNumber,
+        group: ConversationId,
+        result: Result<Vec<Hook>, HookRefusal>,
+        secret: Option<HookSecret>,
+    },
 }
 
 impl ClientEvent {
@@ -132,7 +184,10 @@ impl ClientEvent {
             | Self::Receipts { query, .. }
             | Self::Settings { query, .. }
             | Self::Presences { query, .. }
+            | Self::FileTicket { query, .. }
+            | Self::Hooks { query, .. }
             | Self::QueryFailed { query, .. } => Some(*query),
+            Self::Timeline(notice) => notice.answers(),
             Self::Encryption(event) => event.answers(),
             _ => None,
         }

@@ -5,7 +5,7 @@ use iris_types::ConversationId;
 use crate::{ClientCore, HookQuery, QueryError, QueryNumber};
 
 impl ClientCore {
-    /// Starts a query about the webhooks of a group. Ends with [`crate::Notice::Hooks`] or
+    /// Starts a query about the webhooks of a group. Ends with [`crate::ClientEvent::Hooks`] or
     /// [`crate::ClientEvent::QueryFailed`].
     ///
     /// # Errors

@@ -24,7 +24,7 @@
 //! - Queries are repeated after a reconnect until they are answered. Changes that must not happen twice (groups are
 //!   created or changed) have the same id in all attempts.
 //! - If a restore of the server loses an acknowledged message, the client sends it again under its id, or reports it as
-//!   [`Notice::Lost`]. The application gets no second result for it.
+//!   [`ClientEvent::Lost`]. The application gets no second result for it.
 //! - A read marker is stored until the server has confirmed it. If a conversation has several, only the last one is
 //!   sent.
 //!
@@ -44,6 +44,7 @@ mod core;
 mod defect;
 mod encryption;
 mod event;
+mod failure;
 mod forged;
 mod history;
 mod history_read;
@@ -54,16 +55,16 @@ mod journal;
 mod link;
 mod load;
 mod memory;
-mod notice;
 mod outbox;
 mod overload;
 mod own_entry;
 mod pending_query;
 mod pump;
 mod query;
-mod reach;
 mod read_mark;
+mod released_codes;
 mod request;
+pub mod sentences;
 mod storage;
 mod timeline;
 mod turn_outputs;
@@ -79,17 +80,17 @@ pub use content::{
 pub use core::ClientCore;
 pub use encryption::api::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
-    EncryptionFailure, EncryptionQuery, EncryptionStatus, IdentityChanges, OwnDevice, Trust, WaitReason,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey, IdentityChanges, KeyChange, OwnDevice,
+    Trust, WaitReason,
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
+pub use failure::Failure;
 pub use hook_query::HookQuery;
 pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use journal::{LossCause, LostMessage};
 pub use memory::MemoryDatabase;
-pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
-pub use reach::FirstKey;
 pub use storage::{
     ErasedMessage, MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, Scan,
     SettledMessage, StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage,

@@ -6,7 +6,7 @@
 use iris_types::Presence;
 
 use crate::load::ServerLoad;
-use crate::{ClientCore, ClientEvent, Notice, Output};
+use crate::{ClientCore, ClientEvent, Output};
 
 impl ClientCore {
     /// Records the server's overload level, and tells the application if it has changed.
@@ -15,7 +15,7 @@ impl ClientCore {
         if former == load {
             return;
         }
-        self.outputs.push(Output::Notice(Notice::load(load.0)));
+        self.outputs.event(ClientEvent::Load { level: load.0, is_busy: load.is_busy() });
         if load.pauses_presence() && !former.pauses_presence() {
             self.watch.interrupt(&mut self.outputs);
         }

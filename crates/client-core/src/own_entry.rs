@@ -52,10 +52,10 @@ impl ClientCore {
                     Some((number, _)) if self.outbox.leaves_in_doubt(number, code) => {
                         match self.outbox.queued_refused_age(number, &mut self.outputs) {
                             Some(send) => self.queries.look_up(send),
-                            None => self.fail(number, code.into()),
+                            None => self.fail(number, code),
                         }
                     }
-                    Some((number, _)) => self.fail(number, code.into()),
+                    Some((number, _)) => self.fail(number, code),
                     None => self.outbox.unawaited_result(id),
                 }
             }

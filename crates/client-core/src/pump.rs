@@ -139,7 +139,7 @@ impl ClientCore {
             }
         }
         for number in drafts {
-            self.fail(number, ContentError::NotEncrypted.refusal());
+            self.fail(number, ContentError::NotEncrypted);
         }
     }
 }

@@ -148,6 +148,8 @@ const fn is_plain(answer: AnswerKind) -> bool {
         | AnswerKind::Presence => true,
         AnswerKind::None
         | AnswerKind::Keys(_)
+        | AnswerKind::FileTicket
+        | AnswerKind::Hooks
         | AnswerKind::Sent
         | AnswerKind::SentOrDone
         | AnswerKind::InboxPage

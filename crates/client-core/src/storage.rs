@@ -6,8 +6,10 @@ use bytes::Bytes;
 use iris_e2ee::SecretBytes;
 use iris_types::{
     Body, BodyKind, ConversationId, Cursor, Durability, FileId, HistoryEntry, InboxItem, InboxMessage,
-    MessageId, Offset, Refusal, Seq, Target, Timestamp, UserId,
+    MessageId, Offset, Seq, Target, Timestamp, UserId,
 };
+
+use crate::Failure;
 
 /// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -79,8 +81,8 @@ pub enum Outcome {
     /// The server has taken a message with [`Durability::BestEffort`], but had not committed it. The message may be lost,
     /// so it must not be shown as sent. It has no `seq`, and is not stored in the device's copy of the conversation.
     Accepted,
-    /// The server has refused the message for good, and it is no longer in the outbox.
-    Failed(Refusal),
+    /// The message will never be sent, and is no longer in the outbox.
+    Failed(Failure),
 }
 
 /// A message of this device that the server has committed, as it is stored in its conversation.

@@ -6,13 +6,12 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Cursor, InboxMessage, Offset};
 
 use crate::journal::LastMessage;
-use crate::{ClientEvent, MessageNumber, Notice, Output, StoreOperation, StoreToken};
+use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
 
 /// A step that has to wait until earlier changes are stored in the database.
 #[derive(Debug)]
 pub(crate) enum AfterStored {
     Event(ClientEvent),
-    Notice(Notice),
     /// A lost message is durable, and has its body if the database has kept that. Report it.
     Lost(MessageNumber),
     /// A new message is durable in the outbox. Report `ClientEvent::Stored`, and queue the message for sending.

@@ -108,7 +108,6 @@ impl Device {
                 }
                 Output::Event(event) => self.events.push(event),
                 Output::Connect { at } => self.connect_at = at,
-                Output::Notice(notice) => panic!("{notice}"),
                 Output::Disconnect => panic!("the device disconnects: {:?}", self.events),
             }
         }

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
-use iris_client_core::{ClientEvent, Notice, QueryNumber};
+use iris_client_core::{ClientEvent, QueryNumber};
 use iris_protocol::Versions;
 use iris_types::limits::PING_INTERVAL_MS;
 use iris_types::request::Request;
@@ -60,9 +60,8 @@ fn application_is_told_each_level_and_that_it_ends_with_the_connection() {
     world.disconnect(ALICE);
     world.settle();
     let notices = &world.devices[ALICE].notices;
-    assert_eq!(*notices, [3, 4, 200, 0].map(Notice::load));
-    let is_busy = |notice: &Notice| matches!(notice, Notice::Load { is_busy: true, .. });
-    assert_eq!(notices.iter().map(is_busy).collect::<Vec<_>>(), [false, true, true, false]);
+    let levels = [(3, false), (4, true), (200, true), (0, false)];
+    assert_eq!(*notices, levels.map(|(level, is_busy)| ClientEvent::Load { level, is_busy }));
 }
 
 #[test]

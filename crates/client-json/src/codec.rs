@@ -4,7 +4,7 @@ mod messages;
 mod parts;
 
 use bytes::Bytes;
-use iris_client_core::{ClientEvent, ContentError, Notice, Outcome, SettledMessage};
+use iris_client_core::{ClientEvent, Outcome, SettledMessage};
 use iris_types::{
     DeviceId, DeviceLabel, DeviceSummary, ErrorCode, InboxItem, MessageId, ReceiptMarkers, ReceiptPage,
     Refusal, Seq, Settings, Target, Timestamp, Typing, UserId,
@@ -66,18 +66,24 @@ impl EventCodec {
         self
     }
 
-    /// Keeps a notice whose content belongs into a later event. Returns `false` for all other notices.
-    pub fn remember(&mut self, notice: &Notice) -> bool {
-        self.remembered.keep(notice)
+    /// Keeps an event whose content JSON has as fields of a later one. Returns `false` for all other events.
+    pub fn remember(&mut self, event: &ClientEvent) -> bool {
+        self.remembered.keep(event)
     }
 
-    /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and most
-    /// [`ClientEvent::Refused`] have none, because the application need not react to them.
+    /// Returns the JSON events for an event of the client core, in order. An event has none if the application need not react
+    /// to it, or if [`Self::remember`] keeps it. Changes have none without [`Self::with_changes`].
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
             ClientEvent::Refused(refusal) if event.is_old_server() => Event::Error((*refusal).into()),
-            ClientEvent::Stored { .. } | ClientEvent::Refused(_) => return Vec::new(),
+            ClientEvent::Stored { .. }
+            | ClientEvent::Refused(_)
+            | ClientEvent::Reach { .. }
+            | ClientEvent::FirstKeys { .. }
+            | ClientEvent::FileTicket { result: Ok(_), .. } => return Vec::new(),
+            ClientEvent::Timeline(notice) => return Vec::from_iter(self.timeline(notice)),
+            ClientEvent::Changed { .. } => return Vec::from_iter(self.change(event)),
             ClientEvent::HistoryPage { conversation, with, entries, .. } => {
                 return entries.iter().map(|entry| self.history_entry(*conversation, with, entry)).collect();
             }
@@ -128,6 +134,20 @@ impl EventCodec {
             }
             ClientEvent::Receipts { target, seq, receipts, .. } => self.receipts(target, *seq, receipts),
             ClientEvent::Encryption(event) => self.encryption(event),
+            ClientEvent::KeysChanged { with, changes } => self.keys_changed(with, changes),
+            ClientEvent::CannotRead { with, users, is_encrypted } => {
+                self.cannot_read(with, users, *is_encrypted)
+            }
+            ClientEvent::Strict { is_on, .. } => Event::Strict { on: *is_on },
+            ClientEvent::Load { level, is_busy } => Event::Load { level: *level, busy: *is_busy },
+            ClientEvent::Hooks { group, result, secret, .. } => self.hooks(*group, result, secret.as_ref()),
+            ClientEvent::Lost(lost) => Event::Lost(self.lost(lost)),
+            ClientEvent::BroughtBack { group, user, at, is_encrypted } => {
+                Event::BroughtBack(self.brought_back(*group, user, *at, *is_encrypted))
+            }
+            ClientEvent::LossEnded { with } => Event::LossEnded(self.chat(with)),
+            ClientEvent::Repeated { with, entry } => Event::Repeated(self.repeated(with, entry)),
+            ClientEvent::FileTicket { result: Err(refusal), .. } => Event::Error((*refusal).into()),
             ClientEvent::Done { .. } | ClientEvent::GroupChanged { .. } => Event::Done {},
             ClientEvent::Stopped(refusal) | ClientEvent::QueryFailed { refusal, .. } => {
                 Event::Error((*refusal).into())
@@ -184,10 +204,8 @@ impl EventCodec {
                 reach: self.remembered.sends.get(&settled.number).cloned().unwrap_or_default(),
             }),
             Outcome::Accepted => Event::Accepted(Taken { id, to, group, reference }),
-            Outcome::Failed(refusal) => {
-                let error =
-                    ContentError::of_refusal(refusal).map_or_else(|| refusal.into(), ErrorEvent::from);
-                Event::Error(ErrorEvent { id, to, group, reference, ..error })
+            Outcome::Failed(failure) => {
+                Event::Error(ErrorEvent { id, to, group, reference, ..failure.into() })
             }
         }
     }

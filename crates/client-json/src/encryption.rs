@@ -4,7 +4,6 @@ mod codec;
 mod event;
 mod fields;
 
-pub(crate) use codec::failure_name;
 pub use event::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
     Status, TrustFields,

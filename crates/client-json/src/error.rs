@@ -1,12 +1,11 @@
 //! Converts refusals and errors into `error` events.
 
-use iris_client_core::{ContentError, EncryptionFailure, OLD_SERVER, QueryError, SendError};
+use iris_client_core::{ContentError, EncryptionFailure, Failure, OLD_SERVER, QueryError, SendError};
 use iris_types::files::FileRefusal;
 use iris_types::hook::HookRefusal;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
-use crate::encryption::failure_name;
 use crate::{BadCommand, ErrorEvent};
 
 impl From<Refusal> for ErrorEvent {
@@ -49,8 +48,19 @@ impl From<BadCommand> for ErrorEvent {
 }
 
 impl From<ContentError> for ErrorEvent {
+    /// Converts an error of content into an event with its own name, and with the code that released programs compare.
     fn from(error: ContentError) -> Self {
-        Self { name: error.name().to_owned(), reason: Some(error.to_string()), ..error.refusal().into() }
+        let released = Failure::Content(error).to_released();
+        Self { name: error.name().to_owned(), reason: Some(error.to_string()), ..released.into() }
+    }
+}
+
+impl From<Failure> for ErrorEvent {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Refused(refusal) => refusal.into(),
+            Failure::Content(error) => error.into(),
+        }
     }
 }
 
@@ -91,7 +101,7 @@ impl From<QueryError> for ErrorEvent {
 impl From<EncryptionFailure> for ErrorEvent {
     /// Converts a failure into an event with the code 0, because only the client finds it.
     fn from(failure: EncryptionFailure) -> Self {
-        let (name, reason) = (failure_name(failure).to_owned(), Some(failure.to_string()));
+        let (name, reason) = (failure.name().to_owned(), Some(failure.to_string()));
         Self { code: 0, name, reason, ..ErrorCode::InvalidBody.into() }
     }
 }

@@ -1,6 +1,7 @@
 //! Events about what a restore of the server has lost.
 
-use iris_client_core::{LostMessage, Notice};
+use iris_client_core::{ClientEvent, LostMessage, sentences};
+use iris_types::{ConversationId, HistoryEntry, Target, Timestamp, UserId};
 use serde::Serialize;
 
 use crate::values::target_fields;
@@ -64,49 +65,57 @@ pub struct Losses {
 impl EventCodec {
     /// Returns the answer to the command `losses`, for the result of `ClientCore::losses`.
     #[must_use]
-    pub fn losses(&self, notices: &[Notice]) -> Event {
+    pub fn losses(&self, events: &[ClientEvent]) -> Event {
         let mut losses = Losses::default();
-        for notice in notices {
-            match self.loss(notice) {
-                Some(Event::Lost(lost)) => losses.lost.push(lost),
-                Some(Event::BroughtBack(member)) => losses.brought_back.push(member),
+        for event in events.iter().flat_map(|event| self.events(event)) {
+            match event {
+                Event::Lost(lost) => losses.lost.push(lost),
+                Event::BroughtBack(member) => losses.brought_back.push(member),
                 _ => {}
             }
         }
         Event::Losses(losses)
     }
 
-    /// Returns the event for a notice about a restore, `None` for any other notice.
-    pub(crate) fn loss(&self, notice: &Notice) -> Option<Event> {
-        let chat = |target: &iris_types::Target| {
-            let (with, group) = target_fields(target);
-            Chat { conversation: target.conversation(&self.user).to_string(), with, group }
-        };
-        Some(match notice {
-            Notice::Lost(LostMessage { number, to, id, sent_at, body, cause, .. }) => Event::Lost(Lost {
-                outbox_number: number.0,
-                id: id.to_string(),
-                chat: chat(to),
-                sent_at: sent_at.0,
-                content: body.as_ref().map(Content::from).unwrap_or_default(),
-                name: cause.name(),
-                reason: notice.to_string(),
-            }),
-            Notice::BroughtBack { group, user, at, is_encrypted, .. } => Event::BroughtBack(BroughtBack {
-                chat: chat(&(*group).into()),
-                user: user.to_string(),
-                at: at.0,
-                encrypted: *is_encrypted,
-                reason: notice.to_string(),
-            }),
-            Notice::LossEnded { with, .. } => Event::LossEnded(chat(with)),
-            Notice::Repeated { with, entry, .. } => Event::Repeated(Repeated {
-                id: entry.id.to_string(),
-                chat: chat(with),
-                seq: entry.seq.0,
-                from: entry.from.to_string(),
-            }),
-            _ => return None,
-        })
+    pub(crate) fn lost(&self, lost: &LostMessage) -> Lost {
+        Lost {
+            outbox_number: lost.number.0,
+            id: lost.id.to_string(),
+            chat: self.chat(&lost.to),
+            sent_at: lost.sent_at.0,
+            content: lost.body.as_ref().map(Content::from).unwrap_or_default(),
+            name: lost.cause.name(),
+            reason: sentences::lost(lost),
+        }
+    }
+
+    pub(crate) fn brought_back(
+        &self,
+        group: ConversationId,
+        user: &UserId,
+        at: Timestamp,
+        is_encrypted: bool,
+    ) -> BroughtBack {
+        BroughtBack {
+            chat: self.chat(&group.into()),
+            user: user.to_string(),
+            at: at.0,
+            encrypted: is_encrypted,
+            reason: sentences::brought_back(user, is_encrypted),
+        }
+    }
+
+    pub(crate) fn repeated(&self, with: &Target, entry: &HistoryEntry) -> Repeated {
+        Repeated {
+            id: entry.id.to_string(),
+            chat: self.chat(with),
+            seq: entry.seq.0,
+            from: entry.from.to_string(),
+        }
+    }
+
+    pub(crate) fn chat(&self, target: &Target) -> Chat {
+        let (with, group) = target_fields(target);
+        Chat { conversation: target.conversation(&self.user).to_string(), with, group }
     }
 }

@@ -2,7 +2,7 @@
 //! outbox.
 
 use iris_client_core::{
-    MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show,
+    Failure, MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show,
 };
 use iris_types::hook::HookChange;
 use iris_types::{
@@ -233,7 +233,7 @@ pub fn settled_send(number: MessageNumber, event: Event) -> Result<SettledMessag
         Event::Accepted(taken) => (taken.id, taken.to, taken.group, taken.reference, Outcome::Accepted),
         Event::Error(error) => {
             let code = ErrorCode::from_number(error.code).ok_or_else(|| bad("code", "unknown code"))?;
-            let outcome = Outcome::Failed(Refusal::after(code, error.retry_after_ms));
+            let outcome = Outcome::Failed(Failure::from_released(Refusal::after(code, error.retry_after_ms)));
             (error.id, error.to, error.group, error.reference, outcome)
         }
         other => return Err(InvalidRow::Event(other.name())),

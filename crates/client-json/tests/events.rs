@@ -11,7 +11,9 @@ mod timeline;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{ClientEvent, FirstKey, MessageNumber, Notice, UndeliveredEntry};
+use iris_client_core::{
+    ClientEvent, ContentError, FirstKey, MessageNumber, Outcome, SettledMessage, UndeliveredEntry,
+};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
 use iris_types::hook::{Hook, HookChange, HookSecret};
 use iris_types::{
@@ -84,15 +86,20 @@ fn events_about_losses() -> Vec<Event> {
     use iris_types::{Body, MessageId, Seq};
     let at = Timestamp(5);
     let id = MessageId::from_parts(at, [1; 10]);
-    let mut notices = vec![Notice::brought_back(GROUP, user("bob"), at, true)];
+    let mut losses =
+        vec![ClientEvent::BroughtBack { group: GROUP, user: user("bob"), at, is_encrypted: true }];
     for (with, kind) in [(Target::Group(GROUP), BodyKind::TEXT), (user("bob").into(), BodyKind(9))] {
         let body = Body::new(kind, "hi".into()).unwrap();
         let lost =
             LostMessage::new(MessageNumber(1), with.clone(), id, at, Some(body.clone()), LossCause::TooOld);
         let entry = HistoryEntry { seq: Seq(2), id, from: user("bob"), sent_at: at, body };
-        notices.extend([Notice::Lost(lost), Notice::loss_ended(with.clone()), Notice::repeated(with, entry)]);
+        losses.extend([
+            ClientEvent::Lost(lost),
+            ClientEvent::LossEnded { with: with.clone() },
+            ClientEvent::Repeated { with, entry },
+        ]);
     }
-    notices.iter().filter_map(|notice| codec().notice(notice)).chain([codec().losses(&[])]).collect()
+    losses.iter().flat_map(|event| codec().events(event)).chain([codec().losses(&[])]).collect()
 }
 
 fn hook_messages() -> [InboxMessage; 3] {
@@ -121,7 +128,12 @@ fn events_about_hooks() -> Vec<Event> {
     }
     events.extend(codec().events(&page));
     let hooks = vec![Hook::new(HookName::new("CI").unwrap(), user("bob"), Timestamp(1))];
-    events.extend(codec().notice(&Notice::hooks(QUERY, GROUP, Ok(hooks), Some(HookSecret::new([1; 32])))));
+    events.extend(codec().events(&ClientEvent::Hooks {
+        query: QUERY,
+        group: GROUP,
+        result: Ok(hooks),
+        secret: Some(HookSecret::new([1; 32])),
+    }));
     events
 }
 
@@ -137,17 +149,20 @@ fn change_of_webhooks_is_no_message_and_is_stored_as_a_hidden_one() {
     }
 }
 
-/// Returns a codec that has got the notices which add `first_keys` to the samples.
+/// Returns a codec that has got the events which add `first_keys` to the samples.
 fn codec_with_first_keys() -> EventCodec {
     let mut codec = codec();
     let first_keys = vec![FirstKey::new(user("dave"), true)];
-    assert!(codec.remember(&Notice::first_keys(QUERY, Target::Group(GROUP), first_keys.clone())));
-    assert!(codec.remember(&Notice::reach(
-        MessageNumber(1),
-        Target::Group(GROUP),
-        vec![user("carol")],
-        first_keys
-    )));
+    let invited =
+        ClientEvent::FirstKeys { query: QUERY, with: Target::Group(GROUP), first_keys: first_keys.clone() };
+    let reach = ClientEvent::Reach {
+        number: MessageNumber(1),
+        with: Target::Group(GROUP),
+        without_keys: vec![user("carol")],
+        first_keys,
+    };
+    assert!(codec.remember(&invited));
+    assert!(codec.remember(&reach));
     codec
 }
 
@@ -158,17 +173,26 @@ fn every_event_has_the_documented_fields() {
     let mut events: Vec<Event> = samples.flat_map(|event| codec_with_first_keys().events(&event)).collect();
     events.push(Event::Error(BadCommand::NotOneCommand.into()));
     events.extend(codec().events(&list_with_doubtful_preview()));
-    events.extend(codec().notice(&Notice::strict(iris_client_core::QueryNumber(1), true)));
+    events.extend(
+        codec().events(&ClientEvent::Strict { query: iris_client_core::QueryNumber(1), is_on: true }),
+    );
     for with in [Target::Group(GROUP), user("bob").into()] {
         let change = iris_client_core::KeyChange::new(user("bob"), Default::default(), Default::default());
-        events.extend(codec().notice(&Notice::keys_changed(with.clone(), vec![change])));
-        events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
+        events
+            .extend(codec().events(&ClientEvent::KeysChanged { with: with.clone(), changes: vec![change] }));
+        events.extend(codec().events(&ClientEvent::CannotRead {
+            with,
+            users: vec![user("bob")],
+            is_encrypted: false,
+        }));
     }
     events.extend(events_about_losses());
     events.extend(events_about_hooks());
-    events.extend(timeline::notices().iter().filter_map(|notice| codec().with_changes(true).notice(notice)));
+    events.extend(
+        timeline::changes_and_answers().iter().flat_map(|event| codec().with_changes(true).events(event)),
+    );
     events.extend(timeline::client_events().iter().flat_map(|event| codec().events(event)));
-    events.extend(codec().notice(&Notice::load(4)));
+    events.extend(codec().events(&ClientEvent::Load { level: 4, is_busy: true }));
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
         let (name, fields) = line.as_object().unwrap().iter().next().unwrap();
@@ -194,7 +218,8 @@ fn every_event_has_the_documented_fields() {
 
 #[test]
 fn changes_have_events_only_on_request() {
-    let events = Vec::from_iter(timeline::notices().iter().filter_map(|notice| codec().notice(notice)));
+    let events =
+        Vec::from_iter(timeline::changes_and_answers().iter().flat_map(|event| codec().events(event)));
     let names = BTreeSet::from_iter(events.iter().map(Event::name));
     assert_eq!(names, BTreeSet::from(["chats", "found", "timeline"]));
 }
@@ -235,6 +260,16 @@ fn stored_entries_and_outcomes_are_read_back() {
     assert_eq!(gap, Ok(UndeliveredEntry::Gap { first: Offset(2), last: Offset(5) }));
     assert!(undelivered_entry(Offset(5), Event::Done {}).is_err());
     assert!(settled_send(settled()[0].number, Event::Done {}).is_err());
+}
+
+#[test]
+fn error_of_content_has_its_released_code_and_is_read_back() {
+    let outcome = Outcome::Failed(ContentError::TooManyEdits.into());
+    let failed = SettledMessage { outcome, ..settled().remove(0) };
+    let row = serde_json::to_value(codec().settled(&failed)).unwrap();
+    assert_eq!(row["error"]["code"], 414);
+    assert_eq!(row["error"]["name"], "too_many_edits");
+    assert_eq!(settled_send(failed.number, serde_json::from_str(&row.to_string()).unwrap()), Ok(failed));
 }
 
 #[test]

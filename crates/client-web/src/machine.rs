@@ -167,7 +167,7 @@ impl Machine {
             .outputs
             .drain(..)
             .filter_map(|output| match &output {
-                Output::Notice(notice) if self.codec.remember(notice) => None,
+                Output::Event(event) if self.codec.remember(event) => None,
                 output => Some(OutputJson::new(output, &self.codec)),
             })
             .collect();

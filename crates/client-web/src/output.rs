@@ -1,7 +1,7 @@
 //! Outputs of a turn as JSON.
 
 use iris_client_core::{
-    ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Notice, Output, QueryNumber, TimelineNotice,
+    ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Output, QueryNumber, TimelineNotice,
 };
 use iris_client_json::{ErrorEvent, Event, EventCodec};
 use iris_types::Offset;
@@ -75,19 +75,6 @@ impl OutputJson {
         match output {
             Output::Connect { at } => Self::Connect { at: at.0 },
             Output::Disconnect => Self::Disconnect,
-            Output::Notice(Notice::FileTicket { query, result, .. }) => match result {
-                Ok(ticket) => Self::Ticket { query: query.0, ticket: ticket.ticket.clone() },
-                Err(refusal) => Self::Events {
-                    events: vec![Event::Error((*refusal).into())],
-                    answer: Some(AnswerJson { query: query.0, is_complete: true }),
-                    mark: None,
-                },
-            },
-            Output::Notice(notice) => Self::Events {
-                events: Vec::from_iter(codec.notice(notice)),
-                answer: answer_of(notice),
-                mark: None,
-            },
             Output::Store { token, operations } => Self::Store {
                 token: token.0,
                 operations: operations.iter().map(|operation| OperationRow::new(operation, codec)).collect(),
@@ -96,31 +83,28 @@ impl OutputJson {
             Output::Event(ClientEvent::Queued { number, .. }) => Self::Queued { number: number.0 },
             Output::Event(ClientEvent::Refused(refusal)) => Self::Refused { error: (*refusal).into() },
             Output::Event(ClientEvent::Stopped(refusal)) => Self::Stopped { error: (*refusal).into() },
-            Output::Event(event) => {
-                let mark = event.mark();
-                let answer = match (event.answers(), mark) {
-                    (Some(query), _) => Some(AnswerJson { query: query.0, is_complete: true }),
-                    (None, Some(HandledUpTo::Query(query))) => {
-                        Some(AnswerJson { query: query.0, is_complete: false })
-                    }
-                    (None, _) => None,
-                };
-                Self::Events { events: codec.events(event), answer, mark: mark.map(Into::into) }
+            Output::Event(ClientEvent::FileTicket { query, result: Ok(ticket) }) => {
+                Self::Ticket { query: query.0, ticket: ticket.ticket.clone() }
             }
+            Output::Event(event) => Self::Events {
+                events: codec.events(event),
+                answer: answer_of(event),
+                mark: event.mark().map(Into::into),
+            },
         }
     }
 }
 
-/// Returns the query that a notice answers, `None` if nobody has asked for it.
-fn answer_of(notice: &Notice) -> Option<AnswerJson> {
-    let (query, is_complete) = match notice {
-        Notice::Strict { query, .. } => (*query, false),
-        Notice::Hooks { query, .. } => (*query, true),
-        Notice::Timeline(TimelineNotice::Found { query, batch, .. }) => (*query, !batch.more),
-        Notice::Timeline(notice) => (notice.answers()?, true),
-        _ => return None,
+/// Returns the query that an event answers, wholly or in part. `None` if nobody has asked for the event.
+fn answer_of(event: &ClientEvent) -> Option<AnswerJson> {
+    let last = event.answers();
+    let query = match event {
+        ClientEvent::HistoryPage { query, .. }
+        | ClientEvent::Strict { query, .. }
+        | ClientEvent::Timeline(TimelineNotice::Found { query, .. }) => *query,
+        _ => last?,
     };
-    Some(AnswerJson { query: query.0, is_complete })
+    Some(AnswerJson { query: query.0, is_complete: last.is_some() })
 }
 
 impl From<HandledUpTo> for MarkJson {

@@ -7,9 +7,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use iris_client::{
-    Client, ClientEvent, DeviceId, Encryption, Event, Events, Options, TokenSource, Trust, UserId, Versions,
-};
+use iris_client::event::Event;
+use iris_client::{Client, DeviceId, Encryption, Events, Options, TokenSource, Trust, UserId, Versions};
 use serde_json::{Value, json};
 
 /// Time limit of the whole example.
@@ -38,14 +37,12 @@ async fn hello(dir: &Path) -> Result<(), Box<dyn Error>> {
 /// crashes before that, it gets the message again.
 async fn next_message(events: &mut Events) -> Result<String, Box<dyn Error>> {
     loop {
-        match events.next().await.ok_or("the client has stopped")? {
-            Event::Machine(ClientEvent::Message { message, .. }) => {
+        match events.recv().await.ok_or("the client has stopped")? {
+            Event::Message { message, .. } => {
                 return Ok(format!("{}: {}", message.from, message.body.as_text().unwrap_or("(not a text)")));
             }
-            Event::Machine(ClientEvent::Stopped(refusal)) => {
-                return Err(refusal.reason().unwrap_or(refusal.code.name()).into());
-            }
-            Event::ConnectFailed(error) => eprintln!("{error}; trying again"),
+            Event::Stopped { failure, .. } => return Err(failure.into()),
+            Event::ConnectFailed { error, .. } => eprintln!("{error}; trying again"),
             _ => {}
         }
     }

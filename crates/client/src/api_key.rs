@@ -82,8 +82,8 @@ impl TokenSource {
     /// Returns a source that exchanges `key` for a new token of `device` before each connection. The key needs the scope `chat`.
     /// `server` and `trust` are those of [`crate::Options`], and its user is [`ApiKey::user`]. Blocks.
     ///
-    /// If the server refuses the key, the client reports the reason as [`crate::Event::ConnectFailed`], and then
-    /// [`crate::ClientEvent::Stopped`] with `token_revoked`.
+    /// If the server refuses the key, the client reports the reason as [`crate::event::Event::ConnectFailed`], and then
+    /// [`crate::event::Event::Stopped`] with `token_revoked`.
     ///
     /// # Errors
     /// [`ConnectError`] if the address is malformed, or the certificates cannot be read.

@@ -1,10 +1,10 @@
 //! Convenience methods of `Client` for the queries about encryption.
 
-use iris_client_core::{EncryptionQuery, QueryNumber, RecoveryKey};
+use iris_client_core::{QueryNumber, RecoveryKey};
 use iris_types::{ConversationId, DeviceId, Target, UserId};
 
 use crate::command::Command;
-use crate::{Client, ClientError};
+use crate::{Client, ClientError, EncryptionQuery};
 
 /// [`EncryptionQuery`] documents each query and its answer. Each method returns [`ClientError::Query`] if the query was
 /// not accepted, for example because the client sends plain text.

@@ -4,9 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use iris_client_core::{
-    Alarm, ClientCore, Config, MessageNumber, NewMessage, Query, QueryNumber, WaitReason,
-};
+use iris_client_core::{ClientCore, Config, MessageNumber, NewMessage, QueryNumber};
 use iris_types::limits::CLIENT_CALLS_MAX;
 use iris_types::{Body, BodyKind, ConversationId, Target};
 use tokio::sync::{mpsc, oneshot};
@@ -16,10 +14,13 @@ use crate::command::Command;
 use crate::connect::Connector;
 use crate::database::{Database, Wish};
 use crate::driver::Driver;
-use crate::events::EventQueue;
+use crate::event::Alarm;
+#[cfg(doc)]
+use crate::event::Event;
 use crate::files::{Folder, Transfers};
 use crate::readers::Readers;
-use crate::{ClientError, ConnectError, Encryption, EncryptionMode, Events, Options};
+use crate::stream::EventQueue;
+use crate::{ClientError, ConnectError, Encryption, EncryptionMode, Events, Options, Query, WaitReason};
 
 /// A running client: one device of a user. Clones belong to the same client.
 #[derive(Clone, Debug)]
@@ -64,7 +65,7 @@ impl ClientBuilder {
 
     /// With `true`, the first encrypted message of a group waits while some of its users have no client that encrypts, because
     /// it would shut them out. The application then has to ask its user, and to answer with
-    /// [`crate::EncryptionQuery::AllowPlainText`]. [`crate::Notice::CannotRead`] names these users either way.
+    /// [`crate::EncryptionQuery::AllowPlainText`]. [`Event::CannotRead`] names these users either way.
     pub const fn wait_for_old_clients(mut self, waits: bool) -> Self {
         self.waits_for_old_clients = waits;
         self
@@ -84,7 +85,7 @@ impl ClientBuilder {
         self
     }
 
-    /// With `true`, [`Events::next_update`] also returns [`crate::Notice::Changed`] for edits, reactions, deletions and timers,
+    /// With `true`, [`Events::recv`] also returns [`Event::Changed`] for edits, reactions, deletions and timers,
     /// and the changes of the timeline. A [`crate::Subscription`] works without it.
     pub const fn report_changes(mut self, reports: bool) -> Self {
         self.reports_changes = reports;
@@ -97,14 +98,14 @@ impl ClientBuilder {
         self
     }
 
-    /// With `true`, the client stores each [`Alarm`], and raises it again at each start until [`Client::forget_alarm`].
+    /// With `true`, the client stores each [`Alarm`], and raises it again at each start until [`Client::dismiss_alarm`].
     /// Otherwise a crash can lose an alarm.
     pub const fn keep_alarms(mut self, keeps: bool) -> Self {
         self.keeps_alarms = keeps;
         self
     }
 
-    /// Lets a query that only reads end with [`crate::ClientEvent::QueryFailed`] once the server has refused it temporarily
+    /// Lets a query that only reads end with [`Event::QueryFailed`] once the server has refused it temporarily
     /// this often in a row. Without this call, the client repeats it without end.
     pub const fn read_attempts(mut self, attempts: u32) -> Self {
         self.read_attempts = Some(attempts);
@@ -213,7 +214,7 @@ impl Client {
     }
 
     /// Sends a message. This also works without a connection. When this method returns, the message is stored on the
-    /// device. `ClientEvent::Settled` reports the result.
+    /// device. [`Event::Sent`], [`Event::Accepted`] or [`Event::SendFailed`] reports the result.
     ///
     /// # Errors
     /// [`ClientError::Send`] if the message was not accepted. [`ClientError::Closed`] if the client has stopped: the
@@ -238,8 +239,11 @@ impl Client {
     ///
     /// # Errors
     /// [`ClientError::Closed`] if the client has stopped.
-    pub async fn forget_alarm(&self, alarm: Alarm) -> Result<(), ClientError> {
-        self.commands.send(Command::ForgetAlarm { alarm }).await.map_err(|_| ClientError::Closed)
+    pub async fn dismiss_alarm(&self, alarm: Alarm) -> Result<(), ClientError> {
+        self.commands
+            .send(Command::ForgetAlarm { alarm: alarm.into() })
+            .await
+            .map_err(|_| ClientError::Closed)
     }
 
     /// Returns the target that names a conversation in queries. `None` if this device has never seen the conversation
@@ -258,9 +262,8 @@ impl Client {
     /// # Errors
     /// [`ClientError::Query`] if the query was not accepted, because it is not valid or too many are waiting.
     pub async fn ask(&self, query: impl Into<Query>) -> Result<QueryNumber, ClientError> {
-        let query = Box::new(query.into());
-        let number = self.call(|reply| Command::Ask { query, reply }).await?;
-        Ok(number?)
+        let query: Query = query.into();
+        self.start_query(query.into()).await
     }
 
     /// Turns the strict behaviour on or off for this device, and stores that. It treats every contact like one whose safety
@@ -279,7 +282,7 @@ impl Client {
         &self.server_url
     }
 
-    /// Requests [`crate::Notice::Strict`], which `ClientEvent::Done` follows.
+    /// Requests [`Event::Strict`], which [`Event::Done`] follows.
     ///
     /// # Errors
     /// [`ClientError::Query`] if the client does not encrypt.
@@ -297,6 +300,13 @@ impl Client {
     /// [`ClientError::Closed`] if the client has stopped before.
     pub async fn close(self, deadline: Duration) -> Result<Closed, ClientError> {
         self.call(|reply| Command::Close { deadline, reply }).await
+    }
+
+    pub(crate) async fn start_query(
+        &self,
+        query: iris_client_core::Query,
+    ) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::Ask { query: Box::new(query), reply }).await??)
     }
 
     pub(crate) async fn call<T>(

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use iris_client_core::{
-    Alarm, FileInfo, HookQuery, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber,
-    RecoveryKey, SendError, TimelinePage, TimelineQuery,
+    Alarm, ClientEvent, FileInfo, HookQuery, MessageNumber, NewGroup, NewMessage, Query, QueryError,
+    QueryNumber, RecoveryKey, SendError, TimelinePage, TimelineQuery,
 };
 use iris_types::{ConversationId, MessageId, Target};
 use tokio::sync::{broadcast, oneshot};
@@ -91,7 +91,7 @@ pub(crate) enum Command {
         reply: oneshot::Sender<Option<Target>>,
     },
     Losses {
-        reply: oneshot::Sender<Vec<Notice>>,
+        reply: oneshot::Sender<Vec<ClientEvent>>,
     },
     SendAgain {
         lost: MessageNumber,

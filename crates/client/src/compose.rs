@@ -2,15 +2,17 @@
 
 use std::path::PathBuf;
 
-use iris_client_core::{Draft, FileInfo, MessageNumber, NewMessage, Reference};
+use iris_client_core::{FileInfo, MessageNumber, NewMessage, Reference};
 use iris_types::{Body, Target};
 
 use crate::command::Command;
-use crate::{Client, ClientError, ComposeError, MetadataFallback, NewFile, TransferNumber};
+#[cfg(doc)]
+use crate::event::Event;
+use crate::{Client, ClientError, ComposeError, Draft, MetadataFallback, NewFile, TransferNumber};
 
-/// These methods send a message like [`Client::send`]: also without a connection, and with a `ClientEvent::Settled` as the
-/// result. [`crate::ContentError::of_refusal`] explains a failure there. They need encryption. For a `reference` or a
-/// durability, make the body with [`Draft`].
+/// These methods send a message like [`Client::send`]: also without a connection, and with [`Event::Sent`] or
+/// [`Event::SendFailed`] as the result. They need encryption. For a `reference` or a durability, make the body with
+/// [`Draft`].
 ///
 /// They return [`ComposeError::Content`] if a limit is exceeded, and otherwise the errors of [`Client::send`].
 #[allow(clippy::missing_errors_doc, reason = "said once, above")]
@@ -69,8 +71,7 @@ impl Client {
     }
 }
 
-/// Transfers run beside the messages, which never wait for them. [`crate::Update::Transfer`] reports their progress and their
-/// end.
+/// Transfers run beside the messages, which never wait for them. [`Event::Transfer`] reports their progress and their end.
 impl Client {
     /// Begins to send a file of at most 100 MiB, and returns at once. This also works without a connection. Files are sent in
     /// the order of these calls. A location that cannot be removed gets [`MetadataFallback::Warn`].

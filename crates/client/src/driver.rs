@@ -22,12 +22,12 @@ use crate::clock::{Clock, random};
 use crate::command::{Accepted, Command};
 use crate::connect::Connector;
 use crate::database::Database;
-use crate::events::{EventQueue, FinishOnDrop};
 use crate::files::{TransferEvent, Transfers, UploadChange};
 use crate::previews::Previews;
 use crate::readers::Readers;
+use crate::stream::{EventQueue, FinishOnDrop, Report};
 use crate::transport::{TransferredBytes, Transport};
-use crate::{Closed, ConnectError, DatabaseError, Event, Update};
+use crate::{Closed, ConnectError, DatabaseError};
 
 /// An event that wakes the [`Driver`], for example a call of the application or bytes from the server.
 enum DriverEvent {
@@ -128,7 +128,7 @@ impl Driver {
         let mut driver = self;
         if let Err(error) = driver.take_turns().await {
             tracing::error!(%error, "the local database failed; the client stops");
-            driver.queue.push(Event::DatabaseFailed(Arc::new(error)));
+            driver.queue.push(Report::DatabaseFailed(Arc::new(error)));
         }
         if let Some(storing) = driver.storing.take() {
             // The database is closed only when the running transaction has finished.
@@ -317,14 +317,14 @@ impl Driver {
 
     fn pass_transfers(&mut self) {
         for transfer in self.transfers.news.drain(..) {
-            self.queue.push(Update::Transfer(transfer));
+            self.queue.push(Report::Transfer(transfer));
         }
     }
 
     /// Passes the lists of conversations to the application that have waited for their previews.
     async fn pass_lists(&mut self) -> Result<(), DatabaseError> {
         for list in self.previews.take_due(&self.database, self.clock.now()).await? {
-            self.queue.push(Event::Machine(list));
+            self.queue.push(list);
         }
         Ok(())
     }
@@ -338,13 +338,6 @@ impl Driver {
                 }
             }
             Output::Disconnect => self.disconnect().await,
-            Output::Notice(notice) => {
-                if let Some(notice) = self.transfers.intercept_notice(notice)
-                    && let Some(notice) = self.readers.intercept(notice)
-                {
-                    self.queue.push(Update::Notice(notice));
-                }
-            }
             Output::Store { token, operations } => {
                 self.unstored.extend(operations);
                 self.unstored_token = token;
@@ -364,9 +357,10 @@ impl Driver {
                     _ => {}
                 }
                 if let Some(event) = self.transfers.intercept(event)
+                    && let Some(event) = self.readers.intercept(event)
                     && let Some(event) = self.previews.intercept(event, self.clock.now().monotonic)
                 {
-                    self.queue.push(Event::Machine(event));
+                    self.queue.push(event);
                 }
             }
         }
@@ -413,9 +407,9 @@ impl Driver {
             self.pass_lists().await?;
             if let Some(reply) = reply {
                 let mut wait_reasons = Vec::new();
-                for reason in self.wait_reasons.values() {
-                    if !wait_reasons.contains(reason) {
-                        wait_reasons.push(reason.clone());
+                for reason in self.wait_reasons.values().cloned().map(Into::into) {
+                    if !wait_reasons.contains(&reason) {
+                        wait_reasons.push(reason);
                     }
                 }
                 let _ = reply.send(Closed { unsettled, wait_reasons });
@@ -438,7 +432,7 @@ impl Driver {
         let text = error.to_string();
         if self.reported_failure.as_ref() != Some(&text) {
             self.reported_failure = Some(text);
-            self.queue.push(Event::ConnectFailed(Arc::new(error)));
+            self.queue.push(Report::ConnectFailed(Arc::new(error)));
         }
     }
 }

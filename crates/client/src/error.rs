@@ -3,8 +3,10 @@
 use std::io;
 use std::path::PathBuf;
 
-use iris_client_core::{ContentError, QueryError, SendError};
+use iris_client_core::{QueryError, SendError};
 use iris_types::UserId;
+
+use crate::ContentError;
 
 /// Error of a call of [`crate::Client`].
 #[derive(Debug, thiserror::Error)]

@@ -6,11 +6,13 @@ use iris_types::{ConversationId, HookName};
 
 use crate::clock::random;
 use crate::command::Command;
+#[cfg(doc)]
+use crate::event::Event;
 use crate::{Client, ClientError, ConnectError};
 
-/// Each query about webhooks is answered by [`crate::Notice::Hooks`], which only [`crate::Events::next_update`] returns, or
-/// by `ClientEvent::QueryFailed`. Notices and changes of webhooks arrive as messages that [`crate::HookChange::from_body`]
-/// reads. They have no text for [`crate::Body::as_text`], so no program takes one for the words of a member.
+/// Each query about webhooks is answered by [`Event::Hooks`] or [`Event::QueryFailed`]. Notices and changes of webhooks
+/// arrive as messages that [`crate::HookChange::from_body`] reads. They have no text for [`crate::Body::as_text`], so no
+/// program takes one for the words of a member.
 #[allow(clippy::missing_errors_doc, reason = "all have the errors of `Client::ask`")]
 impl Client {
     /// Lists the webhooks of a group.

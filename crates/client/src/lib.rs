@@ -5,7 +5,7 @@
 //! [`TokenSource`]. A bot makes that of its [`ApiKey`], with [`TokenSource::api_key`].
 //!
 //! - [`Client`] sends messages, queries and changes. It is cheap to clone.
-//! - [`Events`] returns the events. One task reads them.
+//! - [`Events::recv`] returns each [`event::Event`]. One task reads them.
 //! - [`Options`] name the server, its certificates, the token, the user, the device and the directory of the local
 //!   database.
 //!
@@ -49,9 +49,8 @@
 //! arrive as messages, too:
 //!
 //! ```
-//! use iris_client::{
-//!     Change, Client, ClientEvent, GroupDescription, GroupTitle, NewGroup, Policy, UserId,
-//! };
+//! use iris_client::event::Event;
+//! use iris_client::{Change, Client, GroupDescription, GroupTitle, NewGroup, Policy, UserId};
 //!
 //! # #[allow(dead_code)]
 //! async fn tea(client: &Client) -> Result<(), Box<dyn std::error::Error>> {
@@ -63,12 +62,12 @@
 //! }
 //!
 //! # #[allow(dead_code)]
-//! async fn told(client: &Client, event: &ClientEvent) -> Result<(), Box<dyn std::error::Error>> {
+//! async fn told(client: &Client, event: &Event) -> Result<(), Box<dyn std::error::Error>> {
 //!     match event {
-//!         ClientEvent::GroupCreated { group, .. } => {
+//!         Event::GroupCreated { group, .. } => {
 //!             client.send_text(*group, "Five o'clock?").await?;
 //!         }
-//!         ClientEvent::Message { message, .. } => {
+//!         Event::Message { message, .. } => {
 //!             if let Ok(change) = Change::from_body(&message.body) {
 //!                 println!("{}: {}", message.from, change.name());
 //!             }
@@ -91,7 +90,7 @@
 //! async fn save_files(client: &Client, bob: &UserId) -> Result<(), Box<dyn std::error::Error>> {
 //!     for item in client.timeline(bob, Anchor::Latest, 50).await?.items {
 //!         if let (Some(file), Some(id)) = (item.message().and_then(|message| message.file.clone()), item.id) {
-//!             client.download(bob, file, "downloads").await?; // `Update::Transfer` reports the end.
+//!             client.download(bob, file, "downloads").await?; // `Event::Transfer` reports the end.
 //!             client.react(bob, Reference::Sent { from: item.from, id }, vec!["👍".to_owned()]).await?;
 //!         }
 //!     }
@@ -104,33 +103,37 @@
 //! recovery key. An application has to show at least these events:
 //!
 //! ```
-//! use iris_client::{EncryptionEvent, EncryptionStatus};
+//! use iris_client::event::{EncryptionStatus, Event};
 //!
 //! # #[allow(dead_code)]
-//! fn show(event: &EncryptionEvent) {
+//! fn show(event: &Event) {
 //!     match event {
-//!         EncryptionEvent::Status(EncryptionStatus::WaitingForApproval { code, .. }) => {
+//!         Event::EncryptionStatus(EncryptionStatus::WaitingForApproval { code, .. }) => {
 //!             println!("Type {code} on another device."); // There: `Client::approve_device`.
 //!         }
-//!         EncryptionEvent::Status(EncryptionStatus::Removed { .. }) => println!("This device was removed."),
-//!         EncryptionEvent::ApprovalRequested { device } => println!("{device} asks for approval."),
-//!         EncryptionEvent::IdentityChanged { user, .. } => println!("{user} has a new safety number."),
-//!         EncryptionEvent::SendWaits { reason, .. } => println!("{reason}"),
-//!         EncryptionEvent::Alarm(alarm) => println!("{alarm}"),
+//!         Event::EncryptionStatus(EncryptionStatus::Removed { .. }) => println!("This device was removed."),
+//!         Event::ApprovalRequested { device, .. } => println!("{device} asks for approval."),
+//!         Event::IdentityChanged { user, .. } => println!("{user} has a new safety number."),
 //!         // The message was delivered before with `BodyKind::ENCRYPTED`, because its keys were missing.
-//!         EncryptionEvent::Decrypted { message, .. } => println!("{:?}", message.body.as_text()),
-//!         _ => {}
+//!         Event::Decrypted { message, .. } => println!("{:?}", message.body.as_text()),
+//!         // Alarms, waits and failures, also those of later releases.
+//!         other => {
+//!             if let Some(sentence) = other.sentence() {
+//!                 println!("{sentence}");
+//!             }
+//!         }
 //!     }
 //! }
 //! ```
 //!
-//! The client never falls back to plain text by itself. [`ClientEvent::is_old_server`] tells that the server cannot encrypt,
-//! and [`Notice::CannotRead`], from [`Events::next_update`], that the clients of some members cannot.
+//! The client never falls back to plain text by itself. [`event::Event::OldServer`] tells that the server cannot encrypt, and
+//! [`event::Event::CannotRead`] that the clients of some members cannot.
 //!
-//! [`Notice::Load`] tells that the server is overloaded. The client repeats what the server refuses meanwhile.
+//! [`event::Event::Load`] tells that the server is overloaded. The client repeats what the server refuses meanwhile.
+//! [`event::Event::Stopped`] tells that the server has refused the device for good.
 //!
-//! [`ClientEvent::Stopped`] tells that the server has refused the device for good. [`Refusal::reason`] explains a refused
-//! token.
+//! [`Event`], [`ClientEvent`], [`Update`], [`Notice`], [`Refusal`] and the types in them are those of release 0.3. They keep
+//! its programs working, and get no newer event or error. Write new programs with the module [`event`].
 //!
 //! `examples/hello.rs` connects to a running server. The SDK is tested on Linux. For macOS and Windows its types are
 //! checked, but it is not run there.
@@ -146,22 +149,27 @@ mod clock;
 mod command;
 mod compose;
 mod connect;
+mod content;
 mod database;
-mod deprecated;
 mod driver;
 mod error;
-mod events;
+pub mod event;
 mod files;
 mod first_layout;
 mod hooks;
+#[cfg(feature = "internal")]
+pub mod internal;
 mod key_file;
 mod losses;
+mod mirror;
 mod options;
 mod previews;
 mod race;
 mod readers;
+mod released;
 mod row;
 mod server_api;
+mod stream;
 mod tables;
 mod timeline;
 mod token;
@@ -170,38 +178,25 @@ mod transport;
 pub use api_key::{ApiKey, ApiKeyError};
 pub use bots::BotFinder;
 pub use client::{Client, ClientBuilder, Closed};
+pub use content::{ContentError, Draft};
 pub use database::delete_database;
-#[allow(deprecated, reason = "programs get the warning where they use a name")]
-pub use deprecated::{
-    ConversationsQuestion, HistoryQuestion, Mark, Marks, Peer, Question, RosterQuestion, SendNumber, Settled,
-    Standing, Watched,
-};
 pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenError};
-pub use events::{Event, Events, Update};
 pub use files::{MetadataFallback, NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
-    Alarm, Anchor, ChatSummary, ClientEvent, Contact, Content, ContentError, ConversationEncryption,
-    ConversationsQuery, DecryptedNumber, Details, DeviceState, Draft, EncryptionConfig, EncryptionEvent,
-    EncryptionFailure, EncryptionQuery, EncryptionStatus, FileInfo, FileKey, FirstKey, HandledUpTo,
-    HistoryQuery, Hit, IdentityChanges, InvalidRecoveryKey, InvitationSecret, Item, ItemKind, KeyChange,
-    LossCause, LostMessage, MessageItem, MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome,
-    OwnDevice, Piece, Query, QueryError, QueryNumber, Quote, QuoteState, Reaction, RecoveryKey, Reference,
-    RosterQuery, SearchBatch, SendError, Sending, SettledMessage, TimelineNotice, TimelinePage,
-    TimelineQuery, Trust as ContactTrust, WaitReason, mentions, pieces,
+    Anchor, ChatSummary, Content, Details, FileInfo, FileKey, FirstKey, Hit, InvitationSecret, Item,
+    ItemKind, KeyChange, LossCause, LostMessage, MessageItem, OLD_SERVER, Piece, Quote, QuoteState, Reaction,
+    RecoveryKey, Reference, SearchBatch, Sending, TimelineNotice, TimelinePage, TimelineQuery, mentions,
+    pieces,
 };
-pub use iris_protocol::Versions;
 pub use iris_types::files::FileRefusal;
 pub use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret};
-pub use iris_types::request::{self, HistoryFrom, Request};
 pub use iris_types::{
-    Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
-    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, FileId, Flags,
-    GroupChange, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, HookName,
-    InboxMessage, InvalidText, MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState,
-    PresenceTarget, Preview, Receipt, ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings,
-    SettingsChange, Target, Timestamp, Typing, UserId,
+    Body, DeviceId, DeviceLabel, FileId, Flags, GroupDescription, GroupTitle, HookName, MessageId, Policy,
+    UserId,
 };
 pub use options::{Encryption, EncryptionMode, Options, Trust};
+pub use released::*;
 pub use server_api::ApiError;
+pub use stream::Events;
 pub use timeline::Subscription;
 pub use token::TokenSource;

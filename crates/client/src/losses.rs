@@ -1,18 +1,20 @@
 //! Methods of `Client` for what a restore of the server has lost.
 
 use bytes::Bytes;
-use iris_client_core::{MessageNumber, Notice};
+use iris_client_core::MessageNumber;
 
 use crate::command::Command;
+use crate::event::Event;
 use crate::{Client, ClientError};
 
 impl Client {
-    /// Returns the [`Notice::Lost`] and [`Notice::BroughtBack`] that still apply, also those of earlier starts.
+    /// Returns the [`Event::Lost`] and [`Event::BroughtBack`] that still apply, also those of earlier starts.
     ///
     /// # Errors
     /// [`ClientError::Closed`] if the client has stopped.
-    pub async fn losses(&self) -> Result<Vec<Notice>, ClientError> {
-        self.call(|reply| Command::Losses { reply }).await
+    pub async fn list_losses(&self) -> Result<Vec<Event>, ClientError> {
+        let losses = self.call(|reply| Command::Losses { reply }).await?;
+        Ok(losses.into_iter().filter_map(|loss| Event::of(loss.into())).collect())
     }
 
     /// Sends a lost message as a new one, to the present members, and returns its new number once it is stored. Returns

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_client_core::{Notice, QueryNumber, TimelineNotice, TimelinePage};
+use iris_client_core::{ClientEvent, QueryNumber, TimelineNotice, TimelinePage};
 use iris_types::Target;
 use iris_types::limits::DROPPABLE_EVENTS_MAX;
 use tokio::sync::{broadcast, oneshot};
@@ -14,7 +14,7 @@ pub(crate) struct Readers {
     pages: BTreeMap<QueryNumber, oneshot::Sender<TimelinePage>>,
     /// Names each conversation that changes. `None` stands for all.
     changes: broadcast::Sender<Option<Target>>,
-    /// `true` if the application wants notices of changes among its updates.
+    /// `true` if the application wants events about changes.
     reports_changes: bool,
 }
 
@@ -43,28 +43,30 @@ impl Readers {
         self.changes = broadcast::Sender::new(1);
     }
 
-    /// Takes a notice of the client core. Returns it if it belongs among the application's updates.
-    pub(crate) fn intercept(&mut self, notice: Notice) -> Option<Notice> {
-        match notice {
-            Notice::Timeline(TimelineNotice::Page { query, page }) if self.pages.contains_key(&query) => {
+    /// Takes an event of the client core. Returns it if the application gets it.
+    pub(crate) fn intercept(&mut self, event: ClientEvent) -> Option<ClientEvent> {
+        match event {
+            ClientEvent::Timeline(TimelineNotice::Page { query, page })
+                if self.pages.contains_key(&query) =>
+            {
                 // The caller may have stopped waiting.
                 drop(self.pages.remove(&query)?.send(page));
                 None
             }
-            Notice::Timeline(TimelineNotice::Fetched { ref with, .. }) => {
+            ClientEvent::Timeline(TimelineNotice::Fetched { ref with, .. }) => {
                 self.announce(Some(with));
-                Some(notice)
+                Some(event)
             }
-            Notice::Timeline(TimelineNotice::Changed { ref with, .. }) => {
+            ClientEvent::Timeline(TimelineNotice::Changed { ref with, .. }) => {
                 self.announce(Some(with));
-                self.reports_changes.then_some(notice)
+                self.reports_changes.then_some(event)
             }
-            Notice::Timeline(TimelineNotice::Stale) => {
+            ClientEvent::Timeline(TimelineNotice::Stale) => {
                 self.announce(None);
-                self.reports_changes.then_some(notice)
+                self.reports_changes.then_some(event)
             }
-            Notice::Changed { .. } => self.reports_changes.then_some(notice),
-            notice => Some(notice),
+            ClientEvent::Changed { .. } => self.reports_changes.then_some(event),
+            event => Some(event),
         }
     }
 

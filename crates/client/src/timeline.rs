@@ -6,6 +6,8 @@ use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
 
 use crate::command::Command;
+#[cfg(doc)]
+use crate::event::Event;
 use crate::{Client, ClientError};
 
 /// A page of a conversation that follows its changes. [`Client::subscribe`] makes it. It keeps the client running, like a
@@ -66,7 +68,7 @@ impl Client {
         }
     }
 
-    /// Starts a search, or another query of the timeline, and returns its number. [`crate::Events::next_update`] returns the
+    /// Starts a search, or another query of the timeline, and returns its number. [`Event::Timeline`] has the
     /// answers, which the variants of [`TimelineQuery`] name.
     pub async fn ask_timeline(&self, query: TimelineQuery) -> Result<QueryNumber, ClientError> {
         Ok(self.call(|reply| Command::AskTimeline { query, reply }).await??)

@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod served;
+#[path = "chat/stream.rs"]
+mod stream;
 
 use std::num::NonZeroU64;
 use std::time::Duration;

@@ -8,7 +8,6 @@ use iris_link::ToEdge;
 use iris_server_limits::FILE_TICKET_MS;
 use iris_types::Timestamp;
 use iris_types::files::{FileGrant, FileRefusal};
-use iris_types::keys::KeyAnswer;
 use iris_types::request::Answer;
 
 use crate::reply::ApiReply;
@@ -47,7 +46,7 @@ pub fn verify_ticket(secret: &TokenSecret, ticket: &str, now: Timestamp) -> Opti
 
 /// Signs the ticket in a core's answer, if it has one. `files` is `None` if this edge has no file store.
 pub(crate) fn sign_ticket_in(message: &mut ToEdge, files: Option<&dyn FileService>, now: Timestamp) {
-    if let ToEdge::Answer { answer: Answer::Keys(KeyAnswer::File(result)), .. } = message
+    if let ToEdge::Answer { answer: Answer::FileTicket(result), .. } = message
         && let Ok(granted) = result
     {
         let signed = match (files, FileGrant::parse(&granted.ticket)) {

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use iris_client::{ConversationId, HistoryQuery, MessageId, NewGroup, Query};
+use iris_client::{ConversationId, HistoryQuery, MessageId, NewGroup};
 use iris_client_commands::Input;
+use iris_client_core::Query;
 use iris_client_json::{Command, Line};
 use iris_server_limits::{GATEWAY_ANSWER_MS_MAX, GATEWAY_CHANGES_MAX};
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_client::{ConversationId, GroupChange, Query, UserId};
+use iris_client::{ConversationId, UserId};
+use iris_client_core::Query;
+use iris_types::GroupChange;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use redb::WriteTransaction;
 use serde_json::Value;

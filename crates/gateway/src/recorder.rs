@@ -8,8 +8,10 @@ use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::Result;
-use iris_client::{Alarm, Client, ClientEvent, EncryptionEvent, MessageId, Update};
+use iris_client::internal::Report;
+use iris_client::{Client, MessageId};
 use iris_client_commands::Output;
+use iris_client_core::{Alarm, ClientEvent, EncryptionEvent};
 use iris_server_files::wall;
 use redb::WriteTransaction;
 use serde_json::Value;
@@ -117,7 +119,7 @@ impl Recorder {
             }
             for alarm in recorded.alarms {
                 // A client that is closing raises the alarm again at the next start.
-                let _ = self.client.forget_alarm(alarm).await;
+                let _ = self.client.dismiss_alarm(alarm.into()).await;
             }
         }
     }
@@ -233,17 +235,15 @@ impl Output for Intake {
         Ok(())
     }
 
-    fn observe(&mut self, update: &Update) {
-        match update {
-            Update::Event(iris_client::Event::ConnectFailed(error)) => {
+    fn observe(&mut self, report: &Report) {
+        match report {
+            Report::ConnectFailed(error) => {
                 tracing::warn!(%error, "the gateway is not connected");
             }
-            Update::Event(iris_client::Event::Machine(ClientEvent::Refused(refusal))) => {
+            Report::Core(ClientEvent::Refused(refusal)) => {
                 tracing::info!(%refusal, "the gateway is refused for the moment");
             }
-            Update::Event(iris_client::Event::Machine(ClientEvent::Encryption(EncryptionEvent::Alarm(
-                alarm,
-            )))) => {
+            Report::Core(ClientEvent::Encryption(EncryptionEvent::Alarm(alarm))) => {
                 self.alarm = Some(alarm.clone());
             }
             _ => {}

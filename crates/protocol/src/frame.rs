@@ -97,6 +97,10 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
         Request::Watch(users) => put(opcode::WATCH, id, users, out),
         Request::ReadPresence(users) => put(opcode::READ_PRESENCE, id, users, out),
         Request::Typing { target, on } => typing::encode(target, *on, out),
+        Request::CreateFile(fields) => put(opcode::CREATE_FILE, id, fields, out),
+        Request::OpenFile(fields) => put(opcode::OPEN_FILE, id, fields, out),
+        Request::ChangeHook(fields) => put(opcode::CHANGE_HOOK, id, fields, out),
+        Request::ListHooks { group } => put(opcode::LIST_HOOKS, id, &ListHooks(*group), out),
         Request::Keys(request) => encode_key_request(id, request, out),
     }
 }
@@ -116,6 +120,8 @@ pub(crate) fn encode_answer(id: RequestId, answer: &Answer, out: &mut Vec<u8>) {
         Answer::Receipts(page) => put(opcode::RECEIPTS, id, page, out),
         Answer::Settings(settings) => put(opcode::SETTINGS, id, settings, out),
         Answer::Presence(items) => put(opcode::PRESENCES, id, items, out),
+        Answer::FileTicket(fields) => put(opcode::FILE_TICKET, id, fields, out),
+        Answer::Hooks(fields) => put(opcode::HOOKS, id, fields, out),
         Answer::Keys(answer) => encode_key_answer(id, answer, out),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {}
     }
@@ -187,6 +193,10 @@ fn decode_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, Request), De
             Ok(typing) => Ok((ACKNOWLEDGE_REQUEST, typing)),
             Err(code) => Err(refused(ACKNOWLEDGE_REQUEST, code)),
         },
+        opcode::CREATE_FILE => read(payload, Request::CreateFile),
+        opcode::OPEN_FILE => read(payload, Request::OpenFile),
+        opcode::CHANGE_HOOK => read(payload, Request::ChangeHook),
+        opcode::LIST_HOOKS => read(payload, |ListHooks(group)| Request::ListHooks { group }),
         opcode => decode_key_request(opcode, payload).map(|(id, request)| (id, Request::Keys(request))),
     }
 }
@@ -267,6 +277,8 @@ fn decode_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, Answer), Deco
         opcode::RECEIPTS => read(payload, Answer::Receipts),
         opcode::SETTINGS => read(payload, Answer::Settings),
         opcode::PRESENCES => read(payload, Answer::Presence),
+        opcode::FILE_TICKET => read(payload, Answer::FileTicket),
+        opcode::HOOKS => read(payload, Answer::Hooks),
         opcode => decode_key_answer(opcode, payload).map(|(id, answer)| (id, Answer::Keys(answer))),
     }
 }
@@ -276,10 +288,6 @@ fn encode_key_request(id: RequestId, request: &KeyRequest, out: &mut Vec<u8>) {
         KeyRequest::PutKeyEvent(fields) => put(opcode::PUT_KEY_EVENT, id, fields, out),
         KeyRequest::PutKeyEventPart(fields) => put(opcode::PUT_KEY_EVENT_PART, id, fields, out),
         KeyRequest::ReadKeyEvent(fields) => put(opcode::READ_KEY_EVENT, id, fields, out),
-        KeyRequest::CreateFile(fields) => put(opcode::CREATE_FILE, id, fields, out),
-        KeyRequest::OpenFile(fields) => put(opcode::OPEN_FILE, id, fields, out),
-        KeyRequest::ChangeHook(fields) => put(opcode::CHANGE_HOOK, id, fields, out),
-        KeyRequest::ListHooks { group } => put(opcode::LIST_HOOKS, id, &ListHooks(*group), out),
         KeyRequest::AppendDeviceList(fields) => put(opcode::APPEND_DEVICE_LIST, id, fields, out),
         KeyRequest::ReadDeviceList(fields) => put(opcode::READ_DEVICE_LIST, id, fields, out),
         KeyRequest::PutPrekeys(fields) => put(opcode::PUT_PREKEYS, id, fields, out),
@@ -299,10 +307,6 @@ fn decode_key_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyReque
         opcode::PUT_KEY_EVENT => read(payload, KeyRequest::PutKeyEvent),
         opcode::PUT_KEY_EVENT_PART => read(payload, KeyRequest::PutKeyEventPart),
         opcode::READ_KEY_EVENT => read(payload, KeyRequest::ReadKeyEvent),
-        opcode::CREATE_FILE => read(payload, KeyRequest::CreateFile),
-        opcode::OPEN_FILE => read(payload, KeyRequest::OpenFile),
-        opcode::CHANGE_HOOK => read(payload, KeyRequest::ChangeHook),
-        opcode::LIST_HOOKS => read(payload, |ListHooks(group)| KeyRequest::ListHooks { group }),
         opcode::APPEND_DEVICE_LIST => read(payload, KeyRequest::AppendDeviceList),
         opcode::READ_DEVICE_LIST => read(payload, KeyRequest::ReadDeviceList),
         opcode::PUT_PREKEYS => read(payload, KeyRequest::PutPrekeys),
@@ -327,8 +331,6 @@ fn encode_key_answer(id: RequestId, answer: &KeyAnswer, out: &mut Vec<u8>) {
         KeyAnswer::KeyLog(fields) => put(opcode::KEY_LOG, id, fields, out),
         KeyAnswer::PrekeyCount(fields) => put(opcode::PREKEY_COUNT, id, fields, out),
         KeyAnswer::SharedValues(fields) => put(opcode::SHARED_VALUES, id, fields, out),
-        KeyAnswer::File(fields) => put(opcode::FILE_TICKET, id, fields, out),
-        KeyAnswer::Hooks(fields) => put(opcode::HOOKS, id, fields, out),
     }
 }
 
@@ -341,8 +343,6 @@ fn decode_key_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyAnswer
         opcode::KEY_LOG => read(payload, KeyAnswer::KeyLog),
         opcode::PREKEY_COUNT => read(payload, KeyAnswer::PrekeyCount),
         opcode::SHARED_VALUES => read(payload, KeyAnswer::SharedValues),
-        opcode::FILE_TICKET => read(payload, KeyAnswer::File),
-        opcode::HOOKS => read(payload, KeyAnswer::Hooks),
         unknown => Err(DecodeError::UnknownOpcode(unknown)),
     }
 }

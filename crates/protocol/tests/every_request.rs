@@ -104,7 +104,7 @@ const fn documented_answer(kind: AnswerKind) -> &'static str {
         AnswerKind::Keys(KeyAnswerKind::KeyLog) => "KeyLog or",
         AnswerKind::Keys(KeyAnswerKind::PrekeyCount) => "PrekeyCount or",
         AnswerKind::Keys(KeyAnswerKind::SharedValues) => "SharedValues or",
-        AnswerKind::Keys(KeyAnswerKind::File) => "FileTicket or",
-        AnswerKind::Keys(KeyAnswerKind::Hooks) => "Hooks or",
+        AnswerKind::FileTicket => "FileTicket or",
+        AnswerKind::Hooks => "Hooks or",
     }
 }

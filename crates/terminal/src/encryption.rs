@@ -5,7 +5,7 @@ mod words;
 
 pub(super) use self::commands::{Action, COMMANDS, parse};
 pub(super) use self::words::{
-    answer, asks, kept_plain, keys_changed, notice, obstacle, old_server, old_server_for_scripts, remark,
+    answer, asks, kept_plain, keys_changed, obstacle, old_server, old_server_for_scripts, readers, remark,
     status, waits, warning, without_text,
 };
 

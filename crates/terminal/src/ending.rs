@@ -4,7 +4,8 @@ use std::io::IsTerminal;
 use std::process::ExitCode;
 
 use anyhow::Result;
-use iris_client::{Client, Closed, Events, Update};
+use iris_client::internal::Report;
+use iris_client::{Client, Closed, Events};
 use iris_client_commands::{Ended, QUIT_TIME_LIMIT};
 use iris_stdio::print_error;
 use iris_types::ErrorCode;
@@ -58,22 +59,22 @@ pub(crate) fn conclude(settings: &Settings, Ended { closed, tally }: &Ended) -> 
 pub(crate) async fn close(
     client: Client,
     mut events: Events,
-    mut show: impl FnMut(Update) -> Result<()>,
+    mut show: impl FnMut(Report) -> Result<()>,
 ) -> Result<Closed> {
     let closing = client.close(QUIT_TIME_LIMIT);
     tokio::pin!(closing);
     let closed = loop {
         tokio::select! {
             biased;
-            update = events.next_update() => match update {
-                Some(update) => show(update)?,
+            report = events.report() => match report {
+                Some(report) => show(report)?,
                 None => break closing.await?,
             },
             closed = &mut closing => break closed?,
         }
     };
-    while let Some(update) = events.next_update().await {
-        show(update)?;
+    while let Some(report) = events.report().await {
+        show(report)?;
     }
     Ok(closed)
 }

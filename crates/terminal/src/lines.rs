@@ -11,11 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::IsTerminal as _;
 
 use anyhow::{Context as _, Result};
-use iris_client::{
-    Client, ClientEvent, Contact, DeviceId, EncryptionStatus, Event, Events, QueryNumber, Reference, Target,
-    Update, UserId,
-};
+use iris_client::internal::Report;
+use iris_client::{Client, Contact, DeviceId, Events, QueryNumber, Reference, Target, UserId};
 use iris_client_commands::{Ended, QUIT_TIME_LIMIT, Tally, is_progress};
+use iris_client_core::{ClientEvent, EncryptionStatus};
 use iris_stdio::{print_error, print_line};
 use tokio::time::{Instant, timeout_at};
 
@@ -40,16 +39,16 @@ pub(crate) async fn run(
         bots.note(&screen.to);
         tokio::select! {
             biased;
-            update = events.next_update() => match update {
-                Some(update) => {
-                    if matches!(update, Update::Event(Event::Machine(ClientEvent::Synced))) {
+            report = events.report() => match report {
+                Some(report) => {
+                    if matches!(report, Report::Core(ClientEvent::Synced)) {
                         screen.asked = Some(client.conversations().await?);
                     }
-                    if let Update::Event(Event::Machine(ClientEvent::Message { message, .. })) = &update {
+                    if let Report::Core(ClientEvent::Message { message, .. }) = &report {
                         bots.note([&message.from]);
                     }
-                    screen.look_up_quotes(&client, &update).await;
-                    screen.update(update)?;
+                    screen.look_up_quotes(&client, &report).await;
+                    screen.report(report)?;
                 }
                 None => break,
             },
@@ -70,7 +69,7 @@ pub(crate) async fn run(
     }
     let was_cut_off = screen.tally.refusal.is_some();
     screen.tally.is_ending = true;
-    let closed = crate::ending::close(client, events, |update| screen.update(update)).await?;
+    let closed = crate::ending::close(client, events, |report| screen.report(report)).await?;
     if !was_cut_off {
         screen.tally.accept_own_revocation();
     }
@@ -101,15 +100,15 @@ pub(crate) async fn send_texts(
     let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
     while unsettled.len() > 1
         && screen.tally.refusal.is_none()
-        && let Ok(Some(update)) = timeout_at(deadline, events.next_update()).await
+        && let Ok(Some(report)) = timeout_at(deadline, events.report()).await
     {
-        if let Update::Event(Event::Machine(ClientEvent::Settled(settled))) = &update {
+        if let Report::Core(ClientEvent::Settled(settled)) = &report {
             unsettled.remove(&settled.number);
             deadline = Instant::now() + QUIT_TIME_LIMIT;
         }
-        screen.update(update)?;
+        screen.report(report)?;
     }
-    let closed = crate::ending::close(client, events, |update| screen.update(update)).await?;
+    let closed = crate::ending::close(client, events, |report| screen.report(report)).await?;
     Ok(Ended { closed, tally: screen.tally })
 }
 
@@ -118,7 +117,7 @@ async fn show_state(client: &Client) -> Result<()> {
     if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
         print_line!("* {news}");
     }
-    client.losses().await?.iter().for_each(losses::print);
+    client.core_losses().await?.iter().for_each(losses::print);
     Ok(())
 }
 
@@ -144,7 +143,7 @@ struct Screen {
     status: Option<EncryptionStatus>,
     /// The contact whose safety number was shown last.
     contact: Option<Contact>,
-    /// The messages to which the current update refers, each in a few words.
+    /// The messages to which the current report refers, each in a few words.
     quotes: BTreeMap<Reference, String>,
     tally: Tally,
     /// Number of the current line of the input.
@@ -189,17 +188,17 @@ impl Screen {
         }
     }
 
-    /// Shows updates until the transfers have ended, or no longer advance. A script's input ends before its files are sent.
+    /// Shows reports until the transfers have ended, or no longer advance. A script's input ends before its files are sent.
     async fn finish_transfers(&mut self, events: &mut Events) -> Result<()> {
         let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
         while !self.tally.transfers.is_empty()
             && self.tally.refusal.is_none()
-            && let Ok(Some(update)) = timeout_at(deadline, events.next_update()).await
+            && let Ok(Some(report)) = timeout_at(deadline, events.report()).await
         {
-            if is_progress(&update) {
+            if is_progress(&report) {
                 deadline = Instant::now() + QUIT_TIME_LIMIT;
             }
-            self.update(update)?;
+            self.report(report)?;
         }
         Ok(())
     }

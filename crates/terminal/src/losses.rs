@@ -1,7 +1,8 @@
 //! The words of both interactive modes about a restore of the server, and the commands of the line mode for its losses.
 
 use anyhow::Result;
-use iris_client::{Client, ClientError, LostMessage, Notice, Target};
+use iris_client::{Client, ClientError, LostMessage, Target};
+use iris_client_core::{ClientEvent, sentences};
 use iris_stdio::print_line;
 
 use crate::lines::indented;
@@ -20,14 +21,16 @@ pub(crate) fn text(lost: &LostMessage) -> &str {
     }
 }
 
-/// Prints a lost message or a member who was brought back. Prints nothing for other notices.
-pub(crate) fn print(notice: &Notice) {
-    match notice {
-        Notice::Lost(lost) => {
+/// Prints a lost message or a member who was brought back. Prints nothing for other events.
+pub(crate) fn print(event: &ClientEvent) {
+    match event {
+        ClientEvent::Lost(lost) => {
             print_line!("! lost by the server, to {}: {}", lost.to, indented(text(lost)));
             print_line!("  Not repeated, because {}. {WAYS}", lost.cause);
         }
-        Notice::BroughtBack { group, .. } => print_line!("* {}: {notice}", Target::Group(*group)),
+        ClientEvent::BroughtBack { group, user, is_encrypted, .. } => {
+            print_line!("* {}: {}", Target::Group(*group), sentences::brought_back(user, *is_encrypted));
+        }
         _ => {}
     }
 }
@@ -36,8 +39,8 @@ pub(crate) fn print(notice: &Notice) {
 pub(crate) async fn settle_all(client: &Client, discards: bool) -> Result<usize> {
     let mut count = 0;
     let mut refused = 0;
-    for notice in client.losses().await? {
-        let Notice::Lost(lost) = notice else { continue }; // Only messages can be sent.
+    for loss in client.core_losses().await? {
+        let ClientEvent::Lost(lost) = loss else { continue }; // Only messages can be sent.
         if discards {
             count += usize::from(client.discard_lost(lost.number).await?);
             continue;

@@ -1,7 +1,6 @@
 //! The words for a refusal of the server.
 
-use iris_client::Refusal;
-use iris_types::ErrorCode;
+use iris_types::{ErrorCode, Refusal};
 
 /// Sentences for the user while the server refuses requests because of overload.
 pub(crate) const SERVER_BUSY: &str = "The server is busy. Your messages will be sent.";

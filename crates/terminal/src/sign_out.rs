@@ -4,9 +4,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
+use iris_client::internal::Report;
+use iris_client::{Client, Closed, DeviceId, Events};
 use iris_client_commands::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, Tally};
+use iris_client_core::{ClientEvent, EncryptionEvent};
 use iris_stdio::{print_error, print_line};
+use iris_types::ErrorCode;
 
 use crate::session::Session;
 
@@ -34,21 +37,21 @@ async fn revoke(device: &DeviceId, client: &Client, events: &mut Events) -> Resu
     client.revoke_device(device).await?;
     loop {
         // Messages stay unconfirmed, so that the next start shows them if this fails.
-        match events.next_kept().await.context("the client has stopped")? {
-            Event::Machine(ClientEvent::Done { .. }) => return Ok(()),
-            Event::Machine(ClientEvent::Stopped(refusal)) if refusal.code == ErrorCode::DeviceRevoked => {
+        match events.report_kept().await.context("the client has stopped")? {
+            Report::Core(ClientEvent::Done { .. }) => return Ok(()),
+            Report::Core(ClientEvent::Stopped(refusal)) if refusal.code == ErrorCode::DeviceRevoked => {
                 return Ok(());
             }
-            Event::Machine(ClientEvent::Stopped(refusal) | ClientEvent::QueryFailed { refusal, .. }) => {
+            Report::Core(ClientEvent::Stopped(refusal) | ClientEvent::QueryFailed { refusal, .. }) => {
                 bail!("the server says {refusal}: nothing is deleted")
             }
-            Event::Machine(ClientEvent::Encryption(EncryptionEvent::Failed { failure, .. })) => {
+            Report::Core(ClientEvent::Encryption(EncryptionEvent::Failed { failure, .. })) => {
                 bail!(failure)
             }
-            Event::Machine(_) => {}
-            Event::ConnectFailed(error) => print_error!("iris: not connected: {error}"),
-            Event::DatabaseFailed(error) => bail!("{error}"),
-            Event::Panicked => bail!(CLIENT_PANICKED),
+            Report::Core(_) | Report::Transfer(_) => {}
+            Report::ConnectFailed(error) => print_error!("iris: not connected: {error}"),
+            Report::DatabaseFailed(error) => bail!("{error}"),
+            Report::Panicked => bail!(CLIENT_PANICKED),
         }
     }
 }

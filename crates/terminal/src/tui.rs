@@ -23,13 +23,13 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
-use iris_client::{
-    Client, ClientError, ClientEvent, Event, Events, MetadataFallback, NewFile, NewMessage, Refusal,
-    TimelineQuery, Update,
-};
+use iris_client::internal::Report;
+use iris_client::{Client, ClientError, Events, MetadataFallback, NewFile, NewMessage, TimelineQuery};
 use iris_client_commands::{CLIENT_PANICKED, Ended, Tally};
+use iris_client_core::ClientEvent;
 use iris_server_files::wall;
 use iris_stdio::print_line;
+use iris_types::Refusal;
 use iris_types::limits::{SCREEN_DRAW_MS, SCREEN_HITS_MAX};
 use ratatui::DefaultTerminal;
 use ratatui::crossterm::event::{
@@ -39,7 +39,7 @@ use ratatui::crossterm::execute;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 
-use self::app::App;
+use self::app::{App, Link};
 use self::calendar::Calendar;
 use self::effect::{Effect, Purpose};
 use self::files::Forwarding;
@@ -74,13 +74,13 @@ pub(crate) async fn run(
     app.encryption.is_off = settings.plain;
     app.encryption.has_recovery_file = settings.has_recovery_file;
     app.encryption.news = crate::encryption::kept_plain(client.encryption_mode());
-    app.set_losses(&client.losses().await?);
+    app.set_losses(&client.core_losses().await?);
     client.ask_timeline(TimelineQuery::Chats).await?;
     let mut screen =
         Screen { app, client, events, bots, forwarding: Forwarding::new(state_dir), rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
-    let closed = crate::ending::close(client, events, |update| check_failure(&update));
+    let closed = crate::ending::close(client, events, |report| check_failure(&report));
     let closed = closed.await?;
     drop(restored);
     if refusal.is_some() && !app.compose.is_empty() {
@@ -89,20 +89,16 @@ pub(crate) async fn run(
     Ok(Ended { closed, tally: Tally::ended_by(refusal) })
 }
 
-/// Returns the refusal if `update` reports that the client does not try to connect again.
-const fn final_refusal(update: &Update) -> Option<Refusal> {
-    if let Update::Event(Event::Machine(ClientEvent::Stopped(refusal))) = update {
-        Some(*refusal)
-    } else {
-        None
-    }
+/// Returns the refusal if `report` says that the client does not try to connect again.
+const fn final_refusal(report: &Report) -> Option<Refusal> {
+    if let Report::Core(ClientEvent::Stopped(refusal)) = report { Some(*refusal) } else { None }
 }
 
-/// Fails if `update` says that the client has stopped because of its database or a defect.
-fn check_failure(update: &Update) -> Result<()> {
-    match update {
-        Update::Event(Event::DatabaseFailed(error)) => bail!("{error}"),
-        Update::Event(Event::Panicked) => bail!(CLIENT_PANICKED),
+/// Fails if `report` says that the client has stopped because of its database or a defect.
+fn check_failure(report: &Report) -> Result<()> {
+    match report {
+        Report::DatabaseFailed(error) => bail!("{error}"),
+        Report::Panicked => bail!(CLIENT_PANICKED),
         _ => Ok(()),
     }
 }
@@ -130,7 +126,7 @@ struct Screen {
 /// `Input(None)` that the terminal has.
 #[allow(clippy::large_enum_variant, reason = "only one exists at a time")]
 enum ScreenEvent {
-    Client(Option<Update>),
+    Client(Option<Report>),
     Input(Option<Input>),
     Bots(Vec<iris_client::UserId>),
     Time,
@@ -154,27 +150,26 @@ impl Screen {
                 self.carry_out().await?;
             }
             match self.next(&mut keys, is_stale, &mut terminated, &mut hung_up).await {
-                ScreenEvent::Client(Some(update)) => {
-                    check_failure(&update)?;
-                    if let Some(refusal) = final_refusal(&update) {
+                ScreenEvent::Client(Some(report)) => {
+                    check_failure(&report)?;
+                    if let Some(refusal) = final_refusal(&report) {
                         return Ok(Some(refusal));
                     }
-                    match update {
-                        Update::Event(event) => self.app.event(event),
-                        Update::Notice(iris_client::Notice::Hooks {
-                            query, group, result, secret, ..
-                        }) => {
+                    match report {
+                        Report::Core(ClientEvent::Hooks { query, group, result, secret }) => {
                             let url = secret
                                 .map(|secret| self.client.server_url().to_owned() + &secret.path(group));
                             self.app.hooks_listed(query, &result, url);
                         }
-                        Update::Notice(notice) => self.app.client_notice(&notice),
-                        Update::Transfer(transfer) => {
+                        Report::Core(event) => self.app.event(event),
+                        Report::ConnectFailed(error) => self.app.link = Link::Lost(Some(error.to_string())),
+                        Report::Transfer(transfer) => {
                             let followed = self.forwarding.follow(&self.client, &transfer).await;
                             let is_forwarded = self.taken(followed)? == Some(true);
                             self.app.transfer(transfer, is_forwarded);
                         }
-                        _ => {}
+                        // `check_failure` has ended the loop.
+                        Report::DatabaseFailed(_) | Report::Panicked => {}
                     }
                 }
                 ScreenEvent::Input(Some(input)) => self.input(input),
@@ -205,7 +200,7 @@ impl Screen {
             _ = terminated.recv() => ScreenEvent::Signal,
             _ = hung_up.recv() => ScreenEvent::Signal,
             input = keys.recv() => ScreenEvent::Input(input),
-            update = self.events.next_update() => ScreenEvent::Client(update),
+            report = self.events.report() => ScreenEvent::Client(report),
             found = self.bots.next_found() => ScreenEvent::Bots(found),
             () = tokio::time::sleep(wait) => ScreenEvent::Time,
         }
@@ -274,7 +269,7 @@ impl Screen {
                 Effect::SendAgain(lost) => {
                     let sent = self.client.send_again(lost, None).await;
                     if self.taken(sent)?.flatten().is_none() {
-                        self.app.set_losses(&self.client.losses().await?);
+                        self.app.set_losses(&self.client.core_losses().await?);
                     }
                 }
                 Effect::Search(text) => {
@@ -302,9 +297,9 @@ impl Screen {
                 }
                 Effect::Cancel(number) => _ = self.client.cancel_transfer(number).await?,
                 Effect::DiscardLost(lost) => drop(self.client.discard_lost(lost).await?),
-                Effect::ListLosses => self.app.set_losses(&self.client.losses().await?),
+                Effect::ListLosses => self.app.set_losses(&self.client.core_losses().await?),
                 Effect::Ask(question, purpose) => {
-                    let asked = self.client.ask(question).await;
+                    let asked = self.client.ask_core(question).await;
                     if let Some(number) = self.taken(asked)? {
                         self.app.asked(purpose, number);
                     }

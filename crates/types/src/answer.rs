@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::files::{FileRefusal, FileTicket};
+use crate::hook::{Hook, HookRefusal};
 use crate::keys::{KeyAnswer, KeyAnswerKind};
 use crate::{
     ConversationId, ConversationSummary, DeviceSummary, Durability, Fingerprint, GroupSummary, HistoryEntry,
@@ -33,6 +35,10 @@ pub enum Answer {
     /// Presence of the requested users, in the same order.
     Presence(Vec<Presence>),
     Keys(KeyAnswer),
+    /// The ticket with which the device uploads or downloads a file.
+    FileTicket(Result<FileTicket, FileRefusal>),
+    /// The webhooks of a group after the request, oldest first.
+    Hooks(Result<Vec<Hook>, HookRefusal>),
     /// The request or login was refused. `server_time` is the server's current time, with which a client can correct a
     /// wrong clock.
     Refused {
@@ -62,6 +68,8 @@ pub enum AnswerKind {
     Settings,
     Presence,
     Keys(KeyAnswerKind),
+    FileTicket,
+    Hooks,
 }
 
 impl AnswerKind {
@@ -83,6 +91,8 @@ impl AnswerKind {
             Self::Settings => matches!(answer, Answer::Settings(_)),
             Self::Presence => matches!(answer, Answer::Presence(_)),
             Self::Keys(kind) => matches!(answer, Answer::Keys(keys) if keys.kind() as u8 == kind as u8),
+            Self::FileTicket => matches!(answer, Answer::FileTicket(_)),
+            Self::Hooks => matches!(answer, Answer::Hooks(_)),
         }
     }
 }

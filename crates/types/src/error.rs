@@ -7,6 +7,7 @@ macro_rules! catalogue {
         /// Reason for a refusal. Numbers and names never change their meaning.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(u16)]
+        #[non_exhaustive]
         pub enum ErrorCode { $($(#[$doc])* $variant = $code,)* }
 
         impl ErrorCode {

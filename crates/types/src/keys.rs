@@ -1,10 +1,10 @@
-//! Requests and answers about the keys of end-to-end encryption, the tickets of files and webhooks, as plain data.
+//! Requests and answers about the keys of end-to-end encryption, as plain data.
 //!
 //! The server stores the bytes in them without reading them, and clients check all of them. `docs/reference/e2ee.md` has their
 //! layouts.
 
 mod key_log;
-mod samples;
+pub(crate) mod samples;
 mod user_keys;
 
 pub use key_log::{
@@ -18,26 +18,18 @@ pub use user_keys::{
 
 use bytes::Bytes;
 
-use crate::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
-use crate::hook::{ChangeHook, Hook, HookRefusal};
 use crate::limits::NAME_BYTES_MAX;
 use crate::placement::VnodeCount;
 use crate::request::{Access, AnswerKind, Cost, Properties};
-use crate::{ConversationId, DeviceId, KeyEventNumber, Target, Timestamp, UserId, VnodeId};
+use crate::{DeviceId, KeyEventNumber, Target, Timestamp, UserId, VnodeId};
 
-/// A request about keys, tickets or webhooks. The conversation's vnode decides the first eight, and a user's vnode the others.
+/// A request about keys. The conversation's vnode decides the first four, and a user's vnode the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyRequest {
     PutKeyEvent(PutKeyEvent),
     PutKeyEventPart(PutKeyEventPart),
     ReadKeyLog(ReadKeyLog),
     ReadKeyEvent(ReadKeyEvent),
-    CreateFile(CreateFile),
-    OpenFile(OpenFile),
-    ChangeHook(ChangeHook),
-    ListHooks {
-        group: ConversationId,
-    },
     AppendDeviceList(AppendDeviceList),
     ReadDeviceList(ReadDeviceList),
     PutPrekeys(PutPrekeys),
@@ -57,7 +49,6 @@ pub enum KeyRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeySubject<'a> {
     Conversation(&'a Target),
-    Group(ConversationId),
     User(&'a UserId),
 }
 
@@ -70,10 +61,6 @@ impl KeyRequest {
             Self::PutKeyEventPart(_) => "put_key_event_part",
             Self::ReadKeyLog(_) => "read_key_log",
             Self::ReadKeyEvent(_) => "read_key_event",
-            Self::CreateFile(_) => "create_file",
-            Self::OpenFile(_) => "open_file",
-            Self::ChangeHook(_) => "change_hook",
-            Self::ListHooks { .. } => "list_hooks",
             Self::AppendDeviceList(_) => "append_device_list",
             Self::ReadDeviceList(_) => "read_device_list",
             Self::PutPrekeys(_) => "put_prekeys",
@@ -92,12 +79,7 @@ impl KeyRequest {
             Self::PutKeyEvent(PutKeyEvent { target, .. })
             | Self::PutKeyEventPart(PutKeyEventPart { target, .. })
             | Self::ReadKeyLog(ReadKeyLog { target, .. })
-            | Self::CreateFile(CreateFile { target, .. })
-            | Self::OpenFile(OpenFile { target, .. })
             | Self::ReadKeyEvent(ReadKeyEvent { target, .. }) => KeySubject::Conversation(target),
-            Self::ChangeHook(ChangeHook { group, .. }) | Self::ListHooks { group } => {
-                KeySubject::Group(*group)
-            }
             Self::ReadDeviceList(ReadDeviceList { user, .. })
             | Self::ClaimPrekeys(ClaimPrekeys { user, .. }) => KeySubject::User(user),
             Self::AppendDeviceList(_)
@@ -114,7 +96,6 @@ impl KeyRequest {
     pub fn home(&self, user: &UserId, vnodes: VnodeCount) -> VnodeId {
         match self.subject(user) {
             KeySubject::Conversation(target) => vnodes.of_target(user, target),
-            KeySubject::Group(group) => vnodes.of_group(group),
             KeySubject::User(subject) => vnodes.of_user(subject),
         }
     }
@@ -131,10 +112,6 @@ impl KeyRequest {
             Self::PutKeyBackup(_) => (Keys(KeyAnswerKind::KeyBackup), Write),
             Self::ReadKeyLog(_) => (Keys(KeyAnswerKind::KeyLog), Read),
             Self::ReadKeyEvent(_) => (Keys(KeyAnswerKind::KeyEventBytes), Read),
-            Self::CreateFile(_) => (Keys(KeyAnswerKind::File), Write),
-            Self::OpenFile(_) => (Keys(KeyAnswerKind::File), Read),
-            Self::ChangeHook(_) => (Keys(KeyAnswerKind::Hooks), Write),
-            Self::ListHooks { .. } => (Keys(KeyAnswerKind::Hooks), Read),
             Self::ReadDeviceList(_) => (Keys(KeyAnswerKind::DeviceList), Read),
             Self::PutPrekeys(_) => (Keys(KeyAnswerKind::PrekeyCount), Write),
             Self::ClaimPrekeys(_) => (Keys(KeyAnswerKind::Prekeys), Write),
@@ -164,10 +141,6 @@ impl KeyRequest {
             Self::PutSharedValue(value) => value.name.len() + value.bytes.len(),
             Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_)
-            | Self::CreateFile(_)
-            | Self::OpenFile(_)
-            | Self::ChangeHook(_)
-            | Self::ListHooks { .. }
             | Self::ReadDeviceList(_)
             | Self::ReadKeyBackup(_)
             | Self::ReadSharedValues { .. } => 0,
@@ -189,10 +162,6 @@ pub enum KeyAnswer {
     /// Records of one conversation, descending by key event.
     KeyBackup(Vec<KeyBackupRecord>),
     SharedValues(SharedValuePage),
-    /// Answer to [`KeyRequest::CreateFile`] and [`KeyRequest::OpenFile`].
-    File(Result<FileTicket, FileRefusal>),
-    /// Answer to [`KeyRequest::ChangeHook`] and [`KeyRequest::ListHooks`]: the group's webhooks, oldest first.
-    Hooks(Result<Vec<Hook>, HookRefusal>),
 }
 
 /// Kind of a [`KeyAnswer`].
@@ -205,8 +174,6 @@ pub enum KeyAnswerKind {
     Prekeys,
     KeyBackup,
     SharedValues,
-    File,
-    Hooks,
 }
 
 impl KeyAnswer {
@@ -220,8 +187,6 @@ impl KeyAnswer {
             Self::Prekeys(_) => KeyAnswerKind::Prekeys,
             Self::KeyBackup(_) => KeyAnswerKind::KeyBackup,
             Self::SharedValues(_) => KeyAnswerKind::SharedValues,
-            Self::File(_) => KeyAnswerKind::File,
-            Self::Hooks(_) => KeyAnswerKind::Hooks,
         }
     }
 }

@@ -3,16 +3,18 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use bytes::Bytes;
+mod samples;
 
+pub(crate) use self::samples::valid;
 pub use crate::answer::{Answer, AnswerKind, Attached, ConversationPage, HistoryPage, InboxPage, Sent};
+use crate::files::{CreateFile, OpenFile};
+use crate::hook::ChangeHook;
 use crate::keys::KeyRequest;
 use crate::limits::{NAME_BYTES_MAX, NONCE_BYTES};
 use crate::placement::VnodeCount;
 use crate::{
-    Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Durability, Fingerprint,
-    Flags, GroupChange, GroupDescription, GroupTitle, MessageId, Offset, Policy, PresenceTarget, Seq,
-    SettingsChange, Target, Timestamp, UserId, VnodeId,
+    Body, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Durability, Fingerprint, Flags,
+    MessageId, Offset, PresenceTarget, Seq, SettingsChange, Target, Timestamp, UserId, VnodeId,
 };
 
 /// Address of an open connection: its edge, its event loop, and its slot in that loop. Slots are reused, and
@@ -122,6 +124,13 @@ pub enum Request {
     },
     /// A request about the keys of end-to-end encryption.
     Keys(KeyRequest),
+    CreateFile(CreateFile),
+    OpenFile(OpenFile),
+    ChangeHook(ChangeHook),
+    /// Requests the webhooks of a group.
+    ListHooks {
+        group: ConversationId,
+    },
 }
 
 impl Request {
@@ -152,6 +161,10 @@ impl Request {
             Self::ReadPresence(_) => "read_presence",
             Self::Typing { .. } => "typing",
             Self::Keys(keys) => keys.name(),
+            Self::CreateFile(_) => "create_file",
+            Self::OpenFile(_) => "open_file",
+            Self::ChangeHook(_) => "change_hook",
+            Self::ListHooks { .. } => "list_hooks",
         }
     }
 
@@ -164,10 +177,13 @@ impl Request {
             Self::ReadHistory(read) => vnodes.of_target(user, &read.with),
             Self::CreateGroup(create) => vnodes.of_group(ConversationId::group(user, create.id)),
             Self::ChangeGroup(change) => vnodes.of_group(change.group),
-            Self::ReadGroup { group } => vnodes.of_group(*group),
+            Self::ReadGroup { group } | Self::ListHooks { group } => vnodes.of_group(*group),
             Self::ReadRoster(read) => vnodes.of_group(read.group),
             Self::BlockUser(block) => vnodes.of_direct(user, &block.user),
             Self::Keys(keys) => keys.home(user, vnodes),
+            Self::CreateFile(create) => vnodes.of_target(user, &create.target),
+            Self::OpenFile(open) => vnodes.of_target(user, &open.target),
+            Self::ChangeHook(change) => vnodes.of_group(change.group),
             Self::ReadInbox { .. }
             | Self::Acknowledge { .. }
             | Self::ListConversations(_)
@@ -209,6 +225,10 @@ impl Request {
             Self::ReadPresence(_) => (AnswerKind::Presence, Page, Read),
             Self::Typing { .. } => (AnswerKind::None, Small, Read),
             Self::Keys(keys) => return keys.properties(),
+            Self::CreateFile(_) => (AnswerKind::FileTicket, Cost::Keys, Write),
+            Self::OpenFile(_) => (AnswerKind::FileTicket, Cost::Keys, Read),
+            Self::ChangeHook(_) => (AnswerKind::Hooks, Cost::Keys, Write),
+            Self::ListHooks { .. } => (AnswerKind::Hooks, Cost::Keys, Read),
             Self::RenameDevice(_)
             | Self::RevokeDevice(_)
             | Self::MarkRead(_)
@@ -246,54 +266,12 @@ impl Request {
             | Self::BlockUser(_)
             | Self::ReadSettings
             | Self::ChangeSettings(_)
-            | Self::Typing { .. } => 0,
+            | Self::Typing { .. }
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
+            | Self::ChangeHook(_)
+            | Self::ListHooks { .. } => 0,
         }
-    }
-
-    /// Returns one example of each kind of request, for tests.
-    #[must_use]
-    pub fn samples() -> Vec<Self> {
-        let bob = valid(UserId::new("bob"));
-        let target = Target::User(bob.clone());
-        let device = valid(DeviceId::new("laptop"));
-        let (group, seq) = (ConversationId([7; 16]), Seq(9));
-        let id = MessageId::from_parts(Timestamp(1_767_225_600_000), [3; 10]);
-        let (title, policy) = (valid(GroupTitle::new("Tea")), Policy::ADMINS_ADD);
-        let (description, members) = (valid(GroupDescription::new("at five")), vec![bob.clone()]);
-        let body = valid(Body::new(BodyKind::TEXT, Bytes::from_static(b"hi")));
-        let change = SettingsChange { typing: Some(false), ..SettingsChange::default() };
-        let (after, limit) = (Some(bob.clone()), 10);
-        let durability = Durability::Guaranteed;
-        let watched = vec![PresenceTarget { user: bob.clone(), group: Some(group) }];
-        vec![
-            Self::SendMessage(SendMessage { id, to: target.clone(), previous: Some(id), body, durability }),
-            Self::ReadInbox { after: Offset(5), check: CursorCheck::Claimed(None) },
-            Self::Acknowledge { up_to: Offset(5) },
-            Self::ReadHistory(ReadHistory { with: target.clone(), from: HistoryFrom::Before(seq), limit }),
-            Self::ListConversations(ListConversations { after: Some(group), limit }),
-            Self::ListDevices,
-            Self::RenameDevice(RenameDevice {
-                device: device.clone(),
-                label: valid(DeviceLabel::new("Work")),
-            }),
-            Self::RevokeDevice(RevokeDevice { device }),
-            Self::CreateGroup(CreateGroup { id, title, description, policy, members }),
-            Self::ChangeGroup(ChangeGroup { id, group, change: GroupChange::Invite(bob.clone()) }),
-            Self::ReadGroup { group },
-            Self::ReadRoster(ReadRoster { group, after: after.clone(), limit }),
-            Self::MarkRead(MarkRead { target: target.clone(), up_to: seq }),
-            Self::ReadReceipts(ReadReceipts { target: target.clone(), seq, after, limit }),
-            Self::SetFlags(SetFlags { target: target.clone(), mask: Flags::MUTED, values: Flags::MUTED }),
-            Self::BlockUser(BlockUser { user: bob, on: true }),
-            Self::ReadSettings,
-            Self::ChangeSettings(change),
-            Self::Watch(watched.clone()),
-            Self::ReadPresence(watched),
-            Self::Typing { target, on: true },
-        ]
-        .into_iter()
-        .chain(KeyRequest::samples().into_iter().map(Self::Keys))
-        .collect()
     }
 }
 
@@ -301,11 +279,6 @@ impl From<KeyRequest> for Request {
     fn from(request: KeyRequest) -> Self {
         Self::Keys(request)
     }
-}
-
-/// Unwraps a value that [`Request::samples`] has built from a valid constant. Panics if the constant is not valid.
-pub(crate) fn valid<T, E: std::fmt::Display>(value: Result<T, E>) -> T {
-    value.unwrap_or_else(|error| unreachable!("a constant breaks a rule: {error}"))
 }
 
 /// Properties that all requests of one kind share: the kind of their answer, their cost, and whether they write stored
@@ -326,7 +299,8 @@ pub enum Cost {
     /// The server reads a page of rows. A connection may have only a few such requests in flight.
     Page,
     /// The request is about keys. It or its answer can fill a frame. These requests have a limit of their own, so that
-    /// a device that sets up many conversations can still read pages.
+    /// a device that sets up many conversations can still read pages. The protocol counts the requests about files and
+    /// webhooks against the same limit.
     Keys,
 }
 

@@ -4,7 +4,6 @@
 
 use std::ops::AddAssign;
 
-use crate::keys::KeyRequest;
 use crate::limits::SHED_USERS_INTERVAL_MS;
 use crate::load::{Level, Load};
 use crate::placement::name_hash;
@@ -43,9 +42,12 @@ impl Class {
             Request::Typing { .. } => Self::Typing,
             Request::Watch(_) | Request::ReadPresence(_) => Self::Presence,
             Request::ReadReceipts(_) => Self::Receipts,
-            Request::ReadHistory(_) | Request::ListConversations(_) | Request::ReadSettings => Self::Reads,
-            Request::Keys(KeyRequest::OpenFile(_) | KeyRequest::ListHooks { .. }) => Self::Reads,
-            Request::Keys(KeyRequest::ChangeHook(change)) if change.hash.is_none() => Self::Essential,
+            Request::ReadHistory(_)
+            | Request::ListConversations(_)
+            | Request::ReadSettings
+            | Request::OpenFile(_)
+            | Request::ListHooks { .. } => Self::Reads,
+            Request::ChangeHook(change) if change.hash.is_none() => Self::Essential,
             Request::Keys(keys) if keys.properties().access == Access::Write => Self::Sends,
             Request::SendMessage(_)
             | Request::CreateGroup(_)
@@ -56,7 +58,9 @@ impl Class {
             | Request::RenameDevice(_)
             | Request::MarkRead(_)
             | Request::SetFlags(_)
-            | Request::ChangeSettings(_) => Self::Sends,
+            | Request::ChangeSettings(_)
+            | Request::CreateFile(_)
+            | Request::ChangeHook(_) => Self::Sends,
             // A device reads keys to decrypt the messages that it receives.
             Request::Keys(_)
             | Request::ReadInbox { .. }

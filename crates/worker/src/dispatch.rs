@@ -21,6 +21,8 @@ use crate::delivery::arrivals::apply_ready_forwards;
 use crate::delivery::parked::deliver_parked;
 use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::files::create_file::create_file;
+use crate::files::open_file::open_file;
 use crate::lifecycle::Phase;
 use crate::loading::conversations::conversation_read;
 use crate::loading::state::LoadPurpose;
@@ -48,6 +50,7 @@ use crate::requests::block_user::block_user;
 use crate::requests::cell_call::{relay_cell_call, run_cell_call};
 use crate::requests::change_group::{change_group, create_group};
 use crate::requests::directory::directory_read;
+use crate::requests::hooks::{change_hook, list_hooks};
 use crate::requests::keys::key_request;
 use crate::requests::leave_groups::run_group_command;
 use crate::requests::list_conversations::list_conversations;
@@ -158,6 +161,10 @@ pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller
         Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
         Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
         Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
+        Request::CreateFile(create) => create_file(vnodes, cx, caller, create),
+        Request::OpenFile(open) => open_file(vnodes, cx, caller, open),
+        Request::ChangeHook(change) => change_hook(vnodes, cx, caller, change),
+        Request::ListHooks { group } => list_hooks(vnodes, cx, caller, group),
         // The keys of a user are in the user's vnode, whoever asks for them.
         Request::Keys(ref keys) if let KeySubject::User(owner) = keys.subject(&caller.user) => {
             let owner = owner.clone();
@@ -346,7 +353,11 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         | Request::ReadGroup { .. }
         | Request::ReadRoster(_)
         | Request::BlockUser(_)
-        | Request::Keys(_) => {
+        | Request::Keys(_)
+        | Request::CreateFile(_)
+        | Request::OpenFile(_)
+        | Request::ChangeHook(_)
+        | Request::ListHooks { .. } => {
             refuse(cx, &caller, ErrorCode::WrongState, ChunkNumber::default());
         }
     }

@@ -411,12 +411,6 @@ impl World {
                 self.schedule(at.0, Event::DeviceConnect { device: index, incarnation, attempt });
             }
             Output::Disconnect => self.close_device_end(index),
-            Output::Notice(notice) => {
-                self.encryption.note_reach(index, &notice);
-                self.encryption.note_page(index, &notice);
-                self.encryption.check_content_notice(index, &notice);
-                self.note_key_changes(index, &notice);
-            }
             Output::Store { token, operations } => {
                 process.stored_at = process.stored_at.max(self.now + delay);
                 let at = process.stored_at;
@@ -430,8 +424,17 @@ impl World {
                 process.database.queue(token, operations);
                 self.schedule(at, Event::DeviceStored { device: index, incarnation });
             }
-            Output::Event(event) if self.encryption.is_on => self.encrypted_event(index, event),
-            Output::Event(event) => self.device_event(index, event),
+            Output::Event(event) => {
+                self.encryption.note_reach(index, &event);
+                self.encryption.note_page(index, &event);
+                self.encryption.check_content_notice(index, &event);
+                self.note_key_changes(index, &event);
+                if self.encryption.is_on {
+                    self.encrypted_event(index, event)
+                } else {
+                    self.device_event(index, event)
+                }
+            }
         }
     }
 

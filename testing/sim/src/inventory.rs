@@ -188,7 +188,9 @@ impl World {
                 RepeatFact::Ok { message, body, conversation, seq: seq.0 }
             }
             Outcome::Accepted => return, // Repetitions have the default durability.
-            Outcome::Failed(refusal) => RepeatFact::Fail { message, body, code: refusal.code as u16 },
+            Outcome::Failed(failure) => {
+                RepeatFact::Fail { message, body, code: failure.to_released().code as u16 }
+            }
         };
         self.recorder.fact(device, incarnation, Fact::Repeat(fact));
         self.inventory_repeat(index);

@@ -2,12 +2,14 @@
 
 use std::path::PathBuf;
 
+use iris_client::internal::Report;
 use iris_client::{
-    Anchor, Body, Client, ClientError, ClientEvent, ConversationId, ErrorCode, Event, FileInfo,
-    MetadataFallback, NewFile, NewMessage, PresenceTarget, Query, QueryError, QueryNumber, Reference, Target,
-    TimelineQuery, UserId,
+    Anchor, Body, Client, ClientError, ConversationId, FileInfo, MetadataFallback, NewFile, NewMessage,
+    PresenceTarget, QueryError, QueryNumber, Reference, Target, TimelineQuery, UserId,
 };
+use iris_client_core::{ClientEvent, Query};
 use iris_client_json::{About, BadCommand, Command, HookCommand, Place, reference_bytes};
+use iris_types::ErrorCode;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;
@@ -92,7 +94,7 @@ impl<O: Output> Script<O> {
             }
             Command::Chats => self.ask_timeline(TimelineQuery::Chats, reference).await,
             Command::Losses => {
-                let losses = self.client.losses().await?;
+                let losses = self.client.core_losses().await?;
                 self.writer.losses(&losses, reference.as_ref())
             }
             Command::SendAgain(lost) => {
@@ -139,7 +141,7 @@ impl<O: Output> Script<O> {
             return self.ask_history(History::new(history), reference).await;
         }
         let revokes_itself = tally::revoked_device(&query) == Some(&self.device);
-        match self.client.ask(query).await {
+        match self.client.ask_core(query).await {
             Ok(number) => {
                 if revokes_itself {
                     self.writer.tally.revokes_itself(number);
@@ -152,7 +154,7 @@ impl<O: Output> Script<O> {
     }
 
     async fn ask_history(&mut self, history: History, reference: Option<Value>) -> Result<()> {
-        let asked = self.client.ask(Query::History(history.query.clone())).await;
+        let asked = self.client.ask_core(Query::History(history.query.clone())).await;
         if let Ok(number) = &asked {
             self.histories.asked(*number, history);
         }
@@ -295,20 +297,20 @@ impl<O: Output> Script<O> {
         if answered_by_watching { Ok(()) } else { self.ask(Request::ReadPresence(items), reference).await }
     }
 
-    pub(super) async fn event(&mut self, mut event: Event) -> Result<()> {
-        if let Event::Machine(event) = &mut event
+    pub(super) async fn report(&mut self, mut report: Report) -> Result<()> {
+        if let Report::Core(event) = &mut report
             && let Some((ended, next)) = self.histories.observe(event)
         {
             let reference = self.writer.forget(ended);
             return self.ask_history(next, reference).await;
         }
-        let answer = if let Event::Machine(event) = &event { event.answers() } else { None };
+        let answer = if let Report::Core(event) = &report { event.answers() } else { None };
         if answer.is_none() || answer != self.list_query {
-            return self.writer.update(event.into());
+            return self.writer.report(report);
         }
         self.list_query = None;
-        let refusal = match event {
-            Event::Machine(ClientEvent::QueryFailed { refusal, .. }) => refusal,
+        let refusal = match report {
+            Report::Core(ClientEvent::QueryFailed { refusal, .. }) => refusal,
             _ => ErrorCode::UnknownConversation.into(),
         };
         for HeldCommand { conversation, action, reference } in std::mem::take(&mut self.held) {

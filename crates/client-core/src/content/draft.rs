@@ -10,7 +10,7 @@ use super::model::{Content, Reference, are_reactions};
 /// Content that this device sends. Its functions return the body for a [`crate::NewMessage`].
 ///
 /// The client completes a draft when it is next in its conversation: it resolves outbox numbers, chooses the version, and
-/// derives the attributes. A message that cannot be completed fails: see [`ContentError::of_refusal`].
+/// derives the attributes. A message that cannot be completed fails with [`crate::Failure::Content`].
 #[derive(Debug)]
 pub struct Draft {
     pub(crate) content: Content,

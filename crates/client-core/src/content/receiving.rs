@@ -10,7 +10,7 @@ use super::deletion::Deletion;
 use super::model::{Content, Reference};
 use super::shown::{has_ended, is_hidden, show};
 use crate::turn_outputs::AfterStored;
-use crate::{ClientCore, ClientEvent, EncryptionEvent, MessageName, Notice, Now, Output};
+use crate::{ClientCore, ClientEvent, EncryptionEvent, MessageName, Now, Output};
 
 impl ClientCore {
     /// Acts on a message that has come by the inbox, or was decrypted late.
@@ -33,9 +33,9 @@ impl ClientCore {
         let needs_check = is_foreign && matches!(content, Content::Deletion { .. });
         let with = with.target(*conversation);
         let notice =
-            Notice::Changed { with, from: from.clone(), seq: *seq, id: *id, sent_at: *sent_at, content };
+            ClientEvent::Changed { with, from: from.clone(), seq: *seq, id: *id, sent_at: *sent_at, content };
         if !needs_check {
-            self.outputs.then(AfterStored::Notice(notice));
+            self.outputs.then(AfterStored::Event(notice));
         } else if let Some(encryption) = &mut self.encryption
             && encryption.unchecked_deletions.len() < UNCHECKED_DELETIONS_MAX
         {
@@ -79,7 +79,7 @@ impl ClientCore {
     pub(crate) fn check_deletions(&mut self) {
         let notices = self.encryption.as_mut().map(|it| std::mem::take(&mut it.unchecked_deletions));
         for notice in notices.unwrap_or_default() {
-            let Notice::Changed {
+            let ClientEvent::Changed {
                 with,
                 content: Content::Deletion { target: Reference::Sent { from, id } },
                 ..
@@ -95,7 +95,7 @@ impl ClientCore {
             match (self.target_facts(with, &name), &mut self.encryption) {
                 (Poll::Pending, Some(encryption)) => encryption.unchecked_deletions.push(notice),
                 (Poll::Ready(Some(facts)), _) if facts.is_deleted => {
-                    self.outputs.then(AfterStored::Notice(notice))
+                    self.outputs.then(AfterStored::Event(notice))
                 }
                 _ => {}
             }
@@ -130,7 +130,7 @@ impl ClientCore {
                 ClientEvent::Message { message, .. }
                 | ClientEvent::Encryption(EncryptionEvent::Decrypted { message, .. }),
             ) => show(&mut message.body),
-            Output::Notice(Notice::Repeated { with, entry }) => {
+            Output::Event(ClientEvent::Repeated { with, entry }) => {
                 if is_hidden(&entry.body)
                     || has_ended(&entry.body, entry.sent_at, time)
                     || self.journal.deleted.contains(
@@ -143,7 +143,7 @@ impl ClientCore {
                 }
                 show(&mut entry.body);
             }
-            Output::Notice(Notice::Changed {
+            Output::Event(ClientEvent::Changed {
                 with,
                 content: Content::Edit { target: Reference::Sent { from, id }, .. },
                 ..

@@ -11,7 +11,7 @@ use super::draft::Draft;
 use super::error::ContentError;
 use super::formatting::mentions;
 use super::model::{Content, Reference};
-use crate::{ClientCore, MessageName, MessageNumber, Now};
+use crate::{ClientCore, Failure, MessageName, MessageNumber, Now};
 
 /// Reason why a draft is not complete.
 enum Incomplete {
@@ -19,12 +19,12 @@ enum Incomplete {
     Earlier,
     /// The timeline is looking for the target.
     Target,
-    Failed(Refusal),
+    Failed(Failure),
 }
 
 impl From<ContentError> for Incomplete {
     fn from(error: ContentError) -> Self {
-        Self::Failed(error.refusal())
+        Self::Failed(error.into())
     }
 }
 
@@ -84,7 +84,7 @@ impl ClientCore {
                 self.outbox.replace_body(number, body, &mut self.outputs);
                 return true;
             }
-            Err(Incomplete::Failed(refusal)) => self.fail(number, refusal),
+            Err(Incomplete::Failed(failure)) => self.fail(number, failure),
             Err(Incomplete::Earlier) => self.outbox.wait_for_keys(&to),
             Err(Incomplete::Target) => {
                 if let Some(encryption) = &mut self.encryption {
@@ -97,15 +97,16 @@ impl ClientCore {
 
     /// Returns the reason to report for the final refusal of a message. A complete message with a file is invalid only if
     /// the server no longer has its upload.
-    pub(crate) fn reason_of(&self, number: MessageNumber, refusal: Refusal) -> Refusal {
+    pub(crate) fn reason_of(&self, number: MessageNumber, failure: Failure) -> Failure {
         let has_file = || {
             let unsent = self.outbox.messages().find(|unsent| unsent.number == number);
             unsent.is_some_and(|unsent| attributes_of(&unsent.body).file.is_some())
         };
-        if refusal.code == ErrorCode::InvalidBody && has_file() {
-            ContentError::UploadGone.refusal()
-        } else {
-            refusal
+        match failure {
+            Failure::Refused(Refusal { code: ErrorCode::InvalidBody, .. }) if has_file() => {
+                ContentError::UploadGone.into()
+            }
+            failure => failure,
         }
     }
 

@@ -66,7 +66,7 @@ impl ClientCore {
 
     /// Sets what happens before the first encrypted message of a group in which some users have no client that encrypts. By
     /// default the message leaves, which shuts them out. With `waits`, it waits for them or for
-    /// [`EncryptionQuery::AllowPlainText`], so the application has to ask its user. [`crate::Notice::CannotRead`] names these
+    /// [`EncryptionQuery::AllowPlainText`], so the application has to ask its user. [`crate::ClientEvent::CannotRead`] names these
     /// users either way.
     #[must_use]
     pub fn waiting_for_old_clients(mut self, waits: bool) -> Self {

@@ -35,7 +35,7 @@ use self::users::Users;
 use crate::clock::ServerClock;
 use crate::content::timers::Timers;
 use crate::turn_outputs::TurnOutputs;
-use crate::{MessageNumber, Notice, Now, QueryNumber};
+use crate::{ClientEvent, MessageNumber, Now, QueryNumber};
 
 /// All state of a client that encrypts.
 #[derive(Debug)]
@@ -50,8 +50,8 @@ pub(crate) struct Encryption {
     pub(crate) timers: Timers,
     /// Drafts of the outbox that wait until the timeline has found their targets.
     pub(crate) waiting_drafts: Vec<MessageNumber>,
-    /// Notices of deletions by admins, which wait until the timeline has accepted them.
-    pub(crate) unchecked_deletions: Vec<Notice>,
+    /// Events of deletions by admins, which wait until the timeline has accepted them.
+    pub(crate) unchecked_deletions: Vec<ClientEvent>,
     /// Queries that begin in the next turn, because `ClientCore::ask` does not know the time.
     asked: Vec<(QueryNumber, EncryptionQuery)>,
     /// `true` if the database has [`old_server::NEVER_SET_UP`].

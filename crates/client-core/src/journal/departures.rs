@@ -10,7 +10,7 @@ use super::place::{OwnEntry, Place};
 use super::{Journal, stored};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientCore, Notice, Now};
+use crate::{ClientCore, ClientEvent, Now};
 
 const DEPARTURES: &str = "j/departure/";
 const NEWEST_JOIN: &str = "j/joined";
@@ -232,7 +232,7 @@ impl ClientCore {
         {
             stored::delete(&mut self.outputs, stored::numbered(DEPARTURES, departure.number));
             if departure.is_brought_back {
-                self.outputs.then(AfterStored::Notice(Notice::loss_ended(Target::Group(group))));
+                self.outputs.then(AfterStored::Event(ClientEvent::LossEnded { with: Target::Group(group) }));
             }
         }
     }
@@ -264,8 +264,13 @@ impl ClientCore {
         if let Some(departure) = departure.filter(|departure| !departure.is_brought_back) {
             departure.is_brought_back = true;
             departure.store(&mut self.outputs);
-            let notice = Notice::brought_back(group, user.clone(), departure.place.sent_at, is_encrypted);
-            self.outputs.then(AfterStored::Notice(notice));
+            let notice = ClientEvent::BroughtBack {
+                group,
+                user: user.clone(),
+                at: departure.place.sent_at,
+                is_encrypted,
+            };
+            self.outputs.then(AfterStored::Event(notice));
         }
     }
 }

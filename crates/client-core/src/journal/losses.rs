@@ -14,8 +14,8 @@ use crate::content::{Content, ContentError, Draft, show};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
-    ClientCore, MessageName, MessageNumber, NewMessage, Notice, Now, Outcome, Output, SendError,
-    StoreOperation,
+    ClientCore, ClientEvent, Failure, MessageName, MessageNumber, NewMessage, Now, Outcome, Output,
+    SendError, StoreOperation,
 };
 
 const LOST: &str = "j/lost/";
@@ -48,12 +48,12 @@ impl LostMessage {
     }
 
     /// Returns the notice for the application, which gets a reply or a file as its text.
-    fn notice(&self) -> Notice {
+    fn notice(&self) -> ClientEvent {
         let mut message = self.clone();
         if let Some(body) = &mut message.body {
             show(body);
         }
-        Notice::Lost(message)
+        ClientEvent::Lost(message)
     }
 
     fn store(&self, outputs: &mut TurnOutputs) {
@@ -104,12 +104,17 @@ impl LostMessages {
 }
 
 impl ClientCore {
-    /// Returns the [`Notice::Lost`] and [`Notice::BroughtBack`] that still apply, the oldest of each kind first.
+    /// Returns the [`ClientEvent::Lost`] and [`ClientEvent::BroughtBack`] that still apply, the oldest of each kind first.
     #[must_use]
-    pub fn losses(&self) -> Vec<Notice> {
+    pub fn losses(&self) -> Vec<ClientEvent> {
         let messages = self.journal.lost.all.values().map(LostMessage::notice);
         let members = self.journal.departures.all().filter(|it| it.is_brought_back).map(|it| {
-            Notice::brought_back(it.group, it.user.clone(), it.place.sent_at, self.is_encrypted(it.group))
+            ClientEvent::BroughtBack {
+                group: it.group,
+                user: it.user.clone(),
+                at: it.place.sent_at,
+                is_encrypted: self.is_encrypted(it.group),
+            }
         });
         messages.chain(members).collect()
     }
@@ -139,24 +144,27 @@ impl ClientCore {
     pub fn discard_lost(&mut self, lost: MessageNumber) -> bool {
         let Some(message) = self.journal.lost.all.remove(&lost) else { return false }; // It is gone already.
         stored::delete(&mut self.outputs, stored::numbered(LOST, lost.0));
-        self.outputs.then(AfterStored::Notice(Notice::loss_ended(message.to)));
+        self.outputs.then(AfterStored::Event(ClientEvent::LossEnded { with: message.to }));
         true
     }
 
-    /// Takes a repeated message out of the outbox because the server has refused it for good.
-    pub(crate) fn repeat_refused(&mut self, number: MessageNumber, code: ErrorCode) {
-        match code {
-            // A client that encrypts has then found its id in the history, with a ciphertext that it cannot compare.
-            ErrorCode::IdConflict if self.encryption.is_some() => {
-                self.end_repeat(number);
-                self.journal.messages.remove(number, &mut self.outputs);
-            }
-            ErrorCode::IdTooOld | ErrorCode::Expired => self.give_up_repeat(number, LossCause::TooOld),
-            _ if ContentError::of_refusal(code.into()) == Some(ContentError::UploadGone) => {
-                self.give_up_repeat(number, LossCause::UploadGone);
-            }
-            _ => self.give_up_repeat(number, LossCause::Refused),
-        }
+    /// Takes a repeated message out of the outbox because it has failed for good.
+    pub(crate) fn repeat_refused(&mut self, number: MessageNumber, failure: Failure) {
+        let cause = match failure {
+            Failure::Refused(refusal) => match refusal.code {
+                // A client that encrypts has then found its id in the history, with a ciphertext that it cannot compare.
+                ErrorCode::IdConflict if self.encryption.is_some() => {
+                    self.end_repeat(number);
+                    self.journal.messages.remove(number, &mut self.outputs);
+                    return;
+                }
+                ErrorCode::IdTooOld | ErrorCode::Expired => LossCause::TooOld,
+                _ => LossCause::Refused,
+            },
+            Failure::Content(ContentError::UploadGone) => LossCause::UploadGone,
+            Failure::Content(_) => LossCause::Refused,
+        };
+        self.give_up_repeat(number, cause);
     }
 
     /// Reports a message of the journal as lost, and takes it out of the outbox if it is being repeated.
@@ -219,7 +227,7 @@ impl ClientCore {
     pub(crate) fn report_lost(&mut self, number: MessageNumber) {
         self.journal.lost.sought.retain(|(_, sought)| *sought != number);
         if let Some(message) = self.journal.lost.all.get(&number) {
-            self.outputs.push(Output::Notice(message.notice()));
+            self.outputs.event(message.notice());
         }
     }
 

@@ -23,7 +23,7 @@ use crate::core::new_message_id;
 use crate::encryption::StoredKeys;
 use crate::request::RequestPurpose;
 use crate::turn_outputs::AfterStored;
-use crate::{ClientCore, MessageNumber, Notice, Now, Output, OwnMessage, UnsentMessage};
+use crate::{ClientCore, ClientEvent, MessageNumber, Now, Output, OwnMessage, UnsentMessage};
 
 const REPAIRS: &str = "j/repair/";
 
@@ -169,8 +169,8 @@ impl ClientCore {
     pub(crate) fn repeat_sent(&mut self, message: &OwnMessage) {
         let OwnMessage { seq, id, from, to, sent_at, body, .. } = message.clone();
         self.repeat_ended(&to);
-        let notice = Notice::repeated(to, HistoryEntry { seq, id, from, sent_at, body });
-        self.outputs.then(AfterStored::Notice(notice));
+        let notice = ClientEvent::Repeated { with: to, entry: HistoryEntry { seq, id, from, sent_at, body } };
+        self.outputs.then(AfterStored::Event(notice));
     }
 
     /// Tells the application of a message that it has had before a restore, if that is new in the history.
@@ -178,7 +178,7 @@ impl ClientCore {
         let InboxMessage { conversation, seq, id, from, with, sent_at, body, .. } = message;
         if sent_at >= self.journal.repairs.announced_at {
             let entry = HistoryEntry { seq, id, from, sent_at, body };
-            self.outputs.push(Output::Notice(Notice::repeated(with.target(conversation), entry)));
+            self.outputs.event(ClientEvent::Repeated { with: with.target(conversation), entry });
         }
     }
 

@@ -1,6 +1,5 @@
 //! Collects the pages of an answer, and makes the event that ends its query.
 
-use iris_types::keys::KeyAnswer;
 use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::request::Answer;
 use iris_types::{ErrorCode, ReceiptPage, UserId};
@@ -8,7 +7,7 @@ use iris_types::{ErrorCode, ReceiptPage, UserId};
 use super::{IdempotentChange, PendingQueries, PendingQuery, QueryKind, SendLookupResult, State};
 use crate::history::search_page;
 use crate::turn_outputs::TurnOutputs;
-use crate::{ClientEvent, HookQuery, Notice, Output, QueryNumber};
+use crate::{ClientEvent, HookQuery, Output, QueryNumber};
 
 impl PendingQueries {
     /// Processes an answer to a query, or one page of it, and emits the events for the application. Returns `Some` only
@@ -20,17 +19,17 @@ impl PendingQueries {
         user: &UserId,
         outputs: &mut TurnOutputs,
     ) -> Option<SendLookupResult> {
-        if let Answer::Keys(KeyAnswer::File(result)) = answer {
+        if let Answer::FileTicket(result) = answer {
             self.queries.remove(&number)?;
-            outputs.push(Output::Notice(Notice::FileTicket { query: number, result }));
+            outputs.event(ClientEvent::FileTicket { query: number, result });
             return None;
         }
-        if let Answer::Keys(KeyAnswer::Hooks(result)) = answer {
+        if let Answer::Hooks(result) = answer {
             if let QueryKind::IdempotentChange { change: IdempotentChange::Hooks(group, asked), .. } =
                 self.queries.remove(&number)?.kind
             {
                 let secret = if let HookQuery::Add(_, secret) = asked { Some(secret) } else { None };
-                outputs.push(Output::Notice(Notice::hooks(number, group, result, secret)));
+                outputs.event(ClientEvent::Hooks { query: number, group, result, secret });
             }
             return None;
         }

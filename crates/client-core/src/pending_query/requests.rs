@@ -1,7 +1,6 @@
 //! Makes the request for the next attempt or page of a query.
 
 use iris_types::hook::ChangeHook;
-use iris_types::keys::KeyRequest;
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request};
 use iris_types::{ChangeGroup, ConversationId, CreateGroup, MessageId, ReceiptPage};
@@ -70,7 +69,7 @@ impl QueryKind {
                     IdempotentChange::Change(group, change) => {
                         Request::ChangeGroup(ChangeGroup { id, group: *group, change: change.clone() })
                     }
-                    IdempotentChange::Hooks(group, query) => Request::Keys(hook_request(id, *group, query)),
+                    IdempotentChange::Hooks(group, query) => hook_request(id, *group, query),
                 }
             }
             Self::Lookup { send, before } => {
@@ -82,13 +81,13 @@ impl QueryKind {
     }
 }
 
-fn hook_request(id: MessageId, group: ConversationId, query: &HookQuery) -> KeyRequest {
+fn hook_request(id: MessageId, group: ConversationId, query: &HookQuery) -> Request {
     let (name, hash) = match query {
-        HookQuery::List => return KeyRequest::ListHooks { group },
+        HookQuery::List => return Request::ListHooks { group },
         HookQuery::Add(name, secret) => (name.clone(), Some(secret.hash())),
         HookQuery::Remove(name) => (name.clone(), None),
     };
-    KeyRequest::ChangeHook(ChangeHook { id, group, name, hash })
+    Request::ChangeHook(ChangeHook { id, group, name, hash })
 }
 
 /// Returns the number of items to request with the next page, if `taken` of `limit` items were received.

@@ -37,7 +37,7 @@ pub enum Anchor {
     AroundMessage(Reference),
 }
 
-/// An answer to a [`TimelineQuery`], or news of the timeline. It comes as [`crate::Notice::Timeline`].
+/// An answer to a [`TimelineQuery`], or news of the timeline. It comes as [`crate::ClientEvent::Timeline`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimelineNotice {

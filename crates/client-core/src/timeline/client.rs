@@ -12,7 +12,7 @@ use super::fetch::State;
 use super::intake::Intake;
 use super::jobs::{Clocks, Timeline};
 use super::table::Turn;
-use crate::{ClientCore, MessageName, Notice, Now, Output, Query, QueryError, QueryNumber};
+use crate::{ClientCore, ClientEvent, MessageName, Now, Output, Query, QueryError, QueryNumber};
 
 impl ClientCore {
     /// Lets the client keep a timeline in its database. Call it before the first turn, and at each start: a timeline misses
@@ -176,7 +176,7 @@ impl ClientCore {
             if let TimelineNotice::Page { page, .. } = &mut answer {
                 page.timer = self.timer(page.conversation);
             }
-            self.outputs.push(Output::Notice(Notice::Timeline(answer)));
+            self.outputs.event(ClientEvent::Timeline(answer));
         }
         self.follow_erasures();
     }

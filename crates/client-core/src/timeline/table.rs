@@ -17,7 +17,7 @@ use super::rows::{Head, Message, Named, earlier};
 use super::unsent::Unsent;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
-    ErasedMessage, MessageName, MessageNumber, Notice, Scan, StoreOperation, TableOperation, TableRow,
+    ClientEvent, ErasedMessage, MessageName, MessageNumber, Scan, StoreOperation, TableOperation, TableRow,
 };
 
 /// The table, with the parts of it that are kept in memory.
@@ -123,7 +123,7 @@ impl News {
 
 /// Sends a notice once all changes so far are stored.
 pub(super) fn report(notice: TimelineNotice, outputs: &mut TurnOutputs) {
-    outputs.then(AfterStored::Notice(Notice::Timeline(notice)));
+    outputs.then(AfterStored::Event(ClientEvent::Timeline(notice)));
 }
 
 impl Table {

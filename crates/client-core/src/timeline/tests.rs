@@ -10,7 +10,7 @@ use iris_types::{
 
 use crate::encryption::placeholder;
 use crate::{
-    Anchor, ClientCore, Config, Content, Draft, Item, ItemKind, MemoryDatabase, NewMessage, Notice, Now,
+    Anchor, ClientCore, ClientEvent, Config, Content, Draft, Item, ItemKind, MemoryDatabase, NewMessage, Now,
     Output, QuoteState, Reaction, Reference, TimelineNotice, TimelineQuery,
 };
 
@@ -139,7 +139,7 @@ impl Device {
                     Output::Store { token, operations } => {
                         self.core.stored(token, &self.database.apply(operations))
                     }
-                    Output::Notice(Notice::Timeline(notice)) => self.notices.push(notice),
+                    Output::Event(ClientEvent::Timeline(notice)) => self.notices.push(notice),
                     _ => {}
                 }
             }
@@ -428,7 +428,7 @@ fn unsent_messages_and_changes_show_at_once_until_they_fail() {
     assert_eq!(items[1].message().unwrap().reply_to.as_ref().unwrap().text, "first");
     assert_eq!((items[1].seq, items[1].outbox_number), (None, Some(reply)));
     for (number, lines) in [(edit, vec!["first", "helo"]), (reply, vec!["first"])] {
-        device.core.fail(number, iris_types::ErrorCode::NotAllowed.into());
+        device.core.fail(number, iris_types::ErrorCode::NotAllowed);
         assert_eq!(device.lines(), lines);
     }
 }

@@ -1,7 +1,7 @@
 //! Boxes: a message is readable without its author, by the user key or by an invitation key.
 
 use iris_client_core::{
-    EncryptionConfig, EncryptionEvent, EncryptionQuery, MemoryDatabase, NewMessage, Notice,
+    ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, MemoryDatabase, NewMessage,
 };
 use iris_e2ee::InvitationSecret;
 use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
@@ -17,8 +17,8 @@ const BOB: usize = 1;
 
 /// Returns the users without keys and those with first keys, for each sent message that has any.
 fn reaches(world: &World, at: usize) -> Vec<(Vec<String>, Vec<String>)> {
-    let reach = |notice: &Notice| match notice {
-        Notice::Reach { without_keys, first_keys, .. } => Some((
+    let reach = |notice: &ClientEvent| match notice {
+        ClientEvent::Reach { without_keys, first_keys, .. } => Some((
             without_keys.iter().map(ToString::to_string).collect(),
             first_keys.iter().map(|key| key.user.to_string()).collect(),
         )),

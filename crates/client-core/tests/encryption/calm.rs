@@ -1,6 +1,6 @@
 //! Marks on texts, and lines about changed keys: none for ordinary life, and all that a thief or a server causes.
 
-use iris_client_core::{EncryptionQuery, KeyChange, Notice};
+use iris_client_core::{ClientEvent, EncryptionQuery, KeyChange};
 use iris_types::limits::KEY_CLOCK_SLACK_MS;
 use iris_types::{Change, GroupChange, Policy, Seq};
 
@@ -11,8 +11,8 @@ use crate::world::{World, user};
 
 /// Returns the lines about changed keys that a device has last reported.
 fn lines(world: &World, at: usize) -> Vec<KeyChange> {
-    let changes = |notice: &Notice| match notice {
-        Notice::KeysChanged { changes, .. } => Some(changes.clone()),
+    let changes = |notice: &ClientEvent| match notice {
+        ClientEvent::KeysChanged { changes, .. } => Some(changes.clone()),
         _ => None,
     };
     world.devices[at].notices.iter().rev().find_map(changes).unwrap_or_default()

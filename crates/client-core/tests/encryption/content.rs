@@ -3,8 +3,8 @@
 use std::num::NonZeroU64;
 
 use iris_client_core::{
-    ClientEvent, Content, ContentError, Details, Draft, EncryptionQuery, HistoryQuery, MessageNumber,
-    NewMessage, Notice, Outcome, Query, Reference,
+    ClientEvent, Content, ContentError, Details, Draft, EncryptionQuery, Failure, HistoryQuery,
+    MessageNumber, NewMessage, Outcome, Query, Reference,
 };
 use iris_protocol::Versions;
 use iris_types::limits::EDITS_MAX;
@@ -57,8 +57,8 @@ pub(crate) fn crafted(content: &Content, attributes: &Attributes) -> Body {
 }
 
 pub(crate) fn changes(world: &World, at: usize) -> Vec<Content> {
-    let content = |notice: &Notice| {
-        if let Notice::Changed { content, .. } = notice { Some(content.clone()) } else { None }
+    let content = |notice: &ClientEvent| {
+        if let ClientEvent::Changed { content, .. } = notice { Some(content.clone()) } else { None }
     };
     world.devices[at].notices.iter().filter_map(content).collect()
 }
@@ -75,9 +75,9 @@ pub(crate) fn last_attributes(world: &World) -> Attributes {
     world.server.sends.last().unwrap().body.attributes().clone()
 }
 
-fn refusal(outcome: Outcome) -> Refusal {
-    let Outcome::Failed(refusal) = outcome else { panic!("{outcome:?}") };
-    refusal
+fn failure(outcome: Outcome) -> Failure {
+    let Outcome::Failed(failure) = outcome else { panic!("{outcome:?}") };
+    failure
 }
 
 /// Returns bob's history with alice, and `true` if it has more.
@@ -126,7 +126,7 @@ fn text_with_a_mention_stays_a_text_and_an_old_server_gets_nothing_else() {
     world.drop_capabilities();
     world.disconnect(ALICE);
     let outcome = send(&mut world, ALICE, &to("bob"), Draft::deletion(first).unwrap());
-    assert_eq!(ContentError::of_refusal(refusal(outcome)).map(ContentError::name), Some("not_supported"));
+    assert_eq!(failure(outcome), ContentError::OldServer.into());
     write(&mut world, ALICE, &to("bob"), "still there, @bob?");
     assert_eq!(last_attributes(&world), Attributes::new());
     assert_eq!(world.devices[BOB].shown().last().unwrap(), "alice: still there, @bob?");
@@ -142,7 +142,7 @@ fn content_never_leaves_without_encryption() {
     for (at, other) in [(ALICE, "bob"), (plain, "alice")] {
         let first = write(&mut world, at, &to(other), "plain");
         let outcome = send(&mut world, at, &to(other), Draft::message("secret", Some(first), None).unwrap());
-        assert_eq!(ContentError::of_refusal(refusal(outcome)), Some(ContentError::NotEncrypted));
+        assert_eq!(failure(outcome), ContentError::NotEncrypted.into());
     }
     assert!(world.server.sends.iter().all(|send| send.body == text("plain")));
 }
@@ -192,12 +192,12 @@ fn impossible_change_fails_with_its_reason_and_holds_up_no_text() {
     let own = write(&mut world, ALICE, &to("bob"), "own");
     let mut edit =
         |target: &Reference| send(&mut world, ALICE, &to("bob"), Draft::edit(target.clone(), "new").unwrap());
-    assert_eq!(refusal(edit(&foreign)).code, ErrorCode::NotAllowed);
-    assert_eq!(refusal(edit(&Reference::Unsent(MessageNumber(99)))), ContentError::UnknownMessage.refusal());
+    assert_eq!(failure(edit(&foreign)), ErrorCode::NotAllowed.into());
+    assert_eq!(failure(edit(&Reference::Unsent(MessageNumber(99)))), ContentError::UnknownMessage.into());
     for _ in 0..EDITS_MAX {
         assert!(matches!(edit(&own), Outcome::Sent { .. }));
     }
-    assert_eq!(refusal(edit(&own)), ContentError::TooManyEdits.refusal());
+    assert_eq!(failure(edit(&own)), ContentError::TooManyEdits.into());
     send(&mut world, ALICE, &to("bob"), Draft::deletion(own).unwrap());
     assert_eq!(last_attributes(&world).removes.len(), EDITS_MAX + 1);
     write(&mut world, ALICE, &to("bob"), "after");
@@ -209,11 +209,11 @@ fn impossible_change_fails_with_its_reason_and_holds_up_no_text() {
 fn file_whose_upload_the_server_has_dropped_fails_with_that_reason_and_holds_up_no_text() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     write(&mut world, ALICE, &to("bob"), "before");
-    let invalid = Refusal::from(ErrorCode::InvalidBody);
+    let invalid = Failure::from(ErrorCode::InvalidBody);
     let file = Draft::message("", None, Some(seal(b"menu").0)).unwrap();
-    for (body, expected) in [(file, ContentError::UploadGone.refusal()), (text("no file"), invalid)] {
+    for (body, expected) in [(file, ContentError::UploadGone.into()), (text("no file"), invalid)] {
         world.server.refuse_sends.push_back(Some(invalid));
-        assert_eq!(refusal(send(&mut world, ALICE, &to("bob"), body)), expected);
+        assert_eq!(failure(send(&mut world, ALICE, &to("bob"), body)), expected);
     }
     write(&mut world, ALICE, &to("bob"), "after");
     assert_eq!(history(&mut world, BOB, &to("alice")), ["before", "after"]);

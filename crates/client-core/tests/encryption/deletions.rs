@@ -1,7 +1,7 @@
 //! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
 
 use iris_client_core::{
-    Alarm, ClientEvent, Content, ContentError, Draft, EncryptionQuery, NewMessage, Notice, Outcome, Reference,
+    Alarm, ClientEvent, Content, ContentError, Draft, EncryptionQuery, NewMessage, Outcome, Reference,
 };
 use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::{Attributes, Body, GroupChange, Policy, RemovedMessage, Seq, Timer};
@@ -131,7 +131,7 @@ fn text_without_room_for_its_lifetime_fails_and_holds_up_nothing() {
     send(&mut world, ALICE, &to("bob"), Draft::timer(Some(3_600)).unwrap());
     world.send(ALICE, NewMessage::new(to("bob"), text("before")));
     let outcome = send(&mut world, ALICE, &to("bob"), text(&longest));
-    assert_eq!(outcome, Outcome::Failed(ContentError::TooLong.refusal()));
+    assert_eq!(outcome, Outcome::Failed(ContentError::TooLong.into()));
     write(&mut world, ALICE, &to("bob"), "after");
     world.restart(ALICE);
     world.calm();
@@ -214,7 +214,7 @@ fn message_stays_deleted_if_its_author_has_missed_the_deletion_and_repeats_it() 
             assert_eq!(world.server.has_body(conversation, id), is_author_first && at == BOB);
             assert_eq!(history(&mut world, witness, &group), ["kept", "new"]);
         }
-        assert!(!world.devices[witness].notices.iter().any(|it| matches!(it, Notice::Repeated { .. })));
+        assert!(!world.devices[witness].notices.iter().any(|it| matches!(it, ClientEvent::Repeated { .. })));
         for at in [ALICE, BOB, laptop] {
             assert!(!has_stored(&world, at, "password"));
         }

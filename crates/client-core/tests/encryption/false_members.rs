@@ -2,7 +2,7 @@
 
 use iris_client_core::{
     ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage,
-    Notice, Query, RosterQuery, WaitReason,
+    Query, RosterQuery, WaitReason,
 };
 use iris_e2ee::{Content, ContentKind, KeyEventHash, Outgoing, Place, Transcript};
 use iris_types::limits::{KEY_CLOCK_SLACK_MS, UNCONFIRMED_WAIT_MS};
@@ -174,7 +174,7 @@ fn message_that_waits_for_the_question_leaves_when_the_strict_behaviour_ends() {
     world.restart(1);
     let query = world.devices[1].core.ask_strict().unwrap();
     world.drain();
-    assert_eq!(world.devices[1].notices.last(), Some(&Notice::strict(query, false)));
+    assert_eq!(world.devices[1].notices.last(), Some(&ClientEvent::Strict { query, is_on: false }));
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! Senders repair a restore of the server from their journals.
 
-use iris_client_core::{
-    ClientEvent, Draft, EncryptionQuery, LossCause, LostMessage, NewGroup, Notice, Query,
-};
+use iris_client_core::{ClientEvent, Draft, EncryptionQuery, LossCause, LostMessage, NewGroup, Query};
 use iris_protocol::Versions;
 use iris_types::limits::{JOURNAL_ENTRY_WAIT_MS, JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX};
 use iris_types::{ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Seq};
@@ -19,7 +17,7 @@ const CAROL: usize = 2;
 const DAVE: usize = 3;
 
 fn lost(world: &World, at: usize) -> Vec<LostMessage> {
-    let message = |notice| if let Notice::Lost(lost) = notice { Some(lost) } else { None };
+    let message = |notice| if let ClientEvent::Lost(lost) = notice { Some(lost) } else { None };
     world.devices[at].core.losses().into_iter().filter_map(message).collect()
 }
 
@@ -30,7 +28,7 @@ fn causes(world: &World, at: usize) -> Vec<(String, LossCause)> {
 }
 
 fn brought_back(world: &World, at: usize) -> Vec<String> {
-    let name = |notice| if let Notice::BroughtBack { user, .. } = notice { Some(user) } else { None };
+    let name = |notice| if let ClientEvent::BroughtBack { user, .. } = notice { Some(user) } else { None };
     world.devices[at].core.losses().into_iter().filter_map(name).map(|user| user.to_string()).collect()
 }
 
@@ -111,7 +109,7 @@ fn both_screens_learn_the_new_place_of_a_repeated_message() {
     world.calm();
     for at in [ALICE, BOB] {
         let repeated = world.devices[at].notices.iter().filter_map(|notice| match notice {
-            Notice::Repeated { entry, .. } => Some((entry.seq, entry.body.as_text())),
+            ClientEvent::Repeated { entry, .. } => Some((entry.seq, entry.body.as_text())),
             _ => None,
         });
         assert_eq!(Vec::from_iter(repeated), [(Seq(2), Some("one"))]);
@@ -134,7 +132,10 @@ fn message_is_not_repeated_for_a_new_identity_but_can_be_sent_again() {
     world.restart(ALICE);
     world.calm();
     assert_eq!(world.server.history_of(&user("alice"), &user("bob")).len(), 1);
-    assert_eq!(world.devices[ALICE].notices.iter().filter(|it| matches!(it, Notice::Lost(_))).count(), 1);
+    assert_eq!(
+        world.devices[ALICE].notices.iter().filter(|it| matches!(it, ClientEvent::Lost(_))).count(),
+        1
+    );
     world.restart(ALICE);
     assert_eq!(causes(&world, ALICE), [("secret".to_owned(), LossCause::ReadersChanged)]);
 

@@ -1,6 +1,6 @@
 //! Servers and members that cannot encrypt, and the writer's choice of plain text.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, Notice, Query, WaitReason};
+use iris_client_core::{ClientEvent, EncryptionQuery, Query, WaitReason};
 use iris_protocol::Versions;
 use iris_types::{BodyKind, ErrorCode, GroupChange, Policy, Target};
 
@@ -46,8 +46,12 @@ fn allow_plain(world: &mut World, with: &Target, is_allowed: bool) {
     world.drain();
 }
 
-fn cannot_read(with: &Target, names: &[&str], is_encrypted: bool) -> Notice {
-    Notice::cannot_read(with.clone(), names.iter().map(|name| user(name)).collect(), is_encrypted)
+fn cannot_read(with: &Target, names: &[&str], is_encrypted: bool) -> ClientEvent {
+    ClientEvent::CannotRead {
+        with: with.clone(),
+        users: names.iter().map(|name| user(name)).collect(),
+        is_encrypted,
+    }
 }
 
 #[test]
@@ -213,7 +217,7 @@ fn program_that_has_not_asked_to_wait_is_told_of_an_old_client_and_goes_on() {
     assert_eq!(old_clients(&world, 0), [cannot_read(&target, &["carol"], true)]);
 }
 
-fn old_clients(world: &World, at: usize) -> Vec<Notice> {
+fn old_clients(world: &World, at: usize) -> Vec<ClientEvent> {
     let notices = world.devices[at].notices.iter();
-    notices.filter(|notice| matches!(notice, Notice::CannotRead { .. })).cloned().collect()
+    notices.filter(|notice| matches!(notice, ClientEvent::CannotRead { .. })).cloned().collect()
 }

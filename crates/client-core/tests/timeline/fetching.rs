@@ -1,6 +1,6 @@
 //! History from the server: on demand and in the background, with kills, overload, damage and restores.
 
-use iris_client_core::{Anchor, ClientEvent, Notice, Reference, TimelineNotice, TimelineQuery};
+use iris_client_core::{Anchor, ClientEvent, Reference, TimelineNotice, TimelineQuery};
 use iris_types::request::{MarkRead, Request};
 use iris_types::{ConversationId, ErrorCode, HistoryEntry, InboxItem, InboxMessage, Refusal, Seq};
 
@@ -260,7 +260,7 @@ fn sync_keeps_pace_with_the_timeline_and_ends_although_pages_are_asked_without_a
             return;
         }
         for notice in std::mem::take(&mut device.notices) {
-            if let Notice::Timeline(TimelineNotice::Page { page, .. }) = notice {
+            if let ClientEvent::Timeline(TimelineNotice::Page { page, .. }) = notice {
                 let unfolded = (device.events.len() as u64).saturating_sub(page.last_seq.0);
                 assert!(unfolded < 4_000, "{unfolded} messages wait for the timeline");
                 open -= 1;

@@ -8,7 +8,7 @@ mod fetching;
 mod reading;
 
 use iris_client_core::{
-    Anchor, Item, ItemKind, Notice, QueryNumber, TimelineNotice, TimelinePage, TimelineQuery,
+    Anchor, ClientEvent, Item, ItemKind, QueryNumber, TimelineNotice, TimelinePage, TimelineQuery,
 };
 use iris_protocol::Versions;
 use iris_types::Target;
@@ -40,7 +40,7 @@ fn numbers(first: u64, last: u64) -> Vec<String> {
 
 fn notices(world: &World, at: usize) -> impl DoubleEndedIterator<Item = &TimelineNotice> {
     world.devices[at].notices.iter().filter_map(|notice| match notice {
-        Notice::Timeline(notice) => Some(notice),
+        ClientEvent::Timeline(notice) => Some(notice),
         _ => None,
     })
 }

@@ -12,8 +12,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, Config, EncryptionConfig, MemoryDatabase, MessageNumber, NewMessage, Notice,
-    Now, Output,
+    ClientCore, ClientEvent, Config, EncryptionConfig, MemoryDatabase, MessageNumber, NewMessage, Now, Output,
 };
 use iris_protocol::Versions;
 use iris_protocol::server::{ServerConfig, ServerConnection, ServerEvent};
@@ -70,7 +69,7 @@ pub(crate) struct Device {
     session: Option<Session>,
     /// All events that the application has processed, over all its restarts.
     pub(crate) events: Vec<ClientEvent>,
-    pub(crate) notices: Vec<Notice>,
+    pub(crate) notices: Vec<ClientEvent>,
     pub(crate) waits_for_old_clients: bool,
     /// `true` if the device has a timeline. A change takes effect at the next start.
     pub(crate) has_timeline: bool,
@@ -312,7 +311,7 @@ impl World {
             match output {
                 Output::Connect { at } => device.connect_at = Some(at),
                 Output::Disconnect => device.session = None,
-                Output::Notice(notice) => device.notices.push(notice),
+                Output::Event(event) if is_notice(&event) => device.notices.push(event),
                 Output::Store { token, operations } => device.database.queue(token, operations),
                 Output::Event(event) => {
                     device.events_seen += 1;
@@ -500,4 +499,26 @@ impl World {
         self.pass_ms(next.millis_since(self.now));
         true
     }
+}
+
+/// Returns `true` for the events that only some tests look at. They are kept apart, so that the others can compare whole lists.
+const fn is_notice(event: &ClientEvent) -> bool {
+    use ClientEvent as E;
+    matches!(
+        event,
+        E::CannotRead { .. }
+            | E::Reach { .. }
+            | E::FirstKeys { .. }
+            | E::KeysChanged { .. }
+            | E::Strict { .. }
+            | E::Lost(_)
+            | E::BroughtBack { .. }
+            | E::LossEnded { .. }
+            | E::Repeated { .. }
+            | E::Load { .. }
+            | E::Timeline(_)
+            | E::Changed { .. }
+            | E::FileTicket { .. }
+            | E::Hooks { .. }
+    )
 }

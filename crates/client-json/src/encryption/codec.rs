@@ -1,8 +1,8 @@
 //! Converts the client core's events about encryption into JSON events.
 
 use iris_client_core::{
-    Alarm, ConversationEncryption, DeviceState, EncryptionEvent, EncryptionFailure, EncryptionStatus,
-    MessageNumber, Notice, OLD_SERVER, OwnDevice, Trust, WaitReason,
+    Alarm, ConversationEncryption, DeviceState, EncryptionEvent, EncryptionStatus, KeyChange, MessageNumber,
+    OLD_SERVER, OwnDevice, Trust, WaitReason, sentences,
 };
 use iris_types::{Target, UserId};
 
@@ -11,43 +11,27 @@ use crate::values::target_fields;
 use crate::{Event, EventCodec};
 
 impl EventCodec {
-    /// Returns the JSON event for a notice of the client core, `None` if it has none.
-    #[must_use]
-    pub fn notice(&self, notice: &Notice) -> Option<Event> {
-        match notice {
-            Notice::KeysChanged { with: target, changes, .. } => {
-                let (with, group) = target_fields(target);
-                let conversation = target.conversation(&self.user).to_string();
-                let changes = changes.iter().map(|change| event::KeyChange {
-                    user: change.user.to_string(),
-                    at: change.at.0,
-                    after: change.after.0,
-                });
-                Some(Event::KeysChanged(event::KeysChanged {
-                    conversation,
-                    with,
-                    group,
-                    changes: changes.collect(),
-                }))
-            }
-            Notice::Strict { is_on, .. } => Some(Event::Strict { on: *is_on }),
-            Notice::CannotRead { with: target, users, is_encrypted, .. } => {
-                let (with, group) = target_fields(target);
-                Some(Event::CannotRead(CannotRead {
-                    conversation: target.conversation(&self.user).to_string(),
-                    with,
-                    group,
-                    users: names(users),
-                    encrypted: *is_encrypted,
-                    reason: notice.to_string(),
-                }))
-            }
-            Notice::Load { level, is_busy, .. } => Some(Event::Load { level: *level, busy: *is_busy }),
-            Notice::Timeline(notice) => self.timeline(notice),
-            Notice::Changed { .. } => self.change(notice),
-            Notice::Hooks { group, result, secret, .. } => Some(self.hooks(*group, result, secret.as_ref())),
-            notice => self.loss(notice),
-        }
+    pub(crate) fn keys_changed(&self, target: &Target, changes: &[KeyChange]) -> Event {
+        let (with, group) = target_fields(target);
+        let conversation = target.conversation(&self.user).to_string();
+        let changes = changes.iter().map(|change| event::KeyChange {
+            user: change.user.to_string(),
+            at: change.at.0,
+            after: change.after.0,
+        });
+        Event::KeysChanged(event::KeysChanged { conversation, with, group, changes: changes.collect() })
+    }
+
+    pub(crate) fn cannot_read(&self, target: &Target, users: &[UserId], is_encrypted: bool) -> Event {
+        let (with, group) = target_fields(target);
+        Event::CannotRead(CannotRead {
+            conversation: target.conversation(&self.user).to_string(),
+            with,
+            group,
+            users: names(users),
+            encrypted: is_encrypted,
+            reason: sentences::cannot_read(users),
+        })
     }
 
     pub(crate) fn encryption(&self, event: &EncryptionEvent) -> Event {
@@ -152,26 +136,6 @@ fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason, me: &User
     let (to, group) = target_fields(to);
     let reason = if is_old_server { OLD_SERVER.to_owned() } else { reason.to_string() };
     Event::SendWaits(SendWaits { outbox_number: number.0, to, group, name, reason, user })
-}
-
-/// Returns the `name` of the `error` event for a failure.
-pub(crate) const fn failure_name(failure: EncryptionFailure) -> &'static str {
-    match failure {
-        EncryptionFailure::WrongCode => "wrong_code",
-        EncryptionFailure::WrongRecoveryKey => "wrong_recovery_key",
-        EncryptionFailure::NoRecoveryKey => "no_recovery_key",
-        EncryptionFailure::HasRecoveryKey => "has_recovery_key",
-        EncryptionFailure::NotApproved => "not_approved",
-        EncryptionFailure::NoSuchDevice => "no_such_device",
-        EncryptionFailure::TooManyDevices => "too_many_devices",
-        EncryptionFailure::DeviceListUnusable => "device_list_unusable",
-        EncryptionFailure::NoKeys => "no_keys",
-        EncryptionFailure::SafetyNumberChanged => "safety_number_changed",
-        EncryptionFailure::AlreadyEncrypted => "already_encrypted",
-        EncryptionFailure::NotMember => "not_member",
-        EncryptionFailure::KeysUnavailable => "keys_unavailable",
-        EncryptionFailure::Unconfirmed => "unconfirmed",
-    }
 }
 
 impl From<&EncryptionStatus> for Status {

@@ -1,8 +1,8 @@
-//! Notices that JSON has as fields of the event behind them: of `sent`, and of `conversation_encryption`.
+//! Events that JSON has as fields of the event behind them: of `sent`, and of `conversation_encryption`.
 
 use std::collections::BTreeMap;
 
-use iris_client_core::{MessageNumber, Notice, QueryNumber};
+use iris_client_core::{ClientEvent, MessageNumber, QueryNumber};
 use iris_types::limits::{OUTBOX_SENDS_MAX, QUERIES_MAX};
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ pub struct Reach {
     pub first_keys: Vec<FirstKey>,
 }
 
-/// The newest of these notices, by the message or query that each is about.
+/// The newest of these events, by the message or query that each is about.
 #[derive(Clone, Debug)]
 pub(crate) struct Remembered {
     pub(crate) sends: BTreeMap<MessageNumber, Reach>,
@@ -38,18 +38,18 @@ impl Remembered {
         Self { sends: BTreeMap::new(), queries: BTreeMap::new() }
     }
 
-    /// Keeps a notice whose content belongs into a later event. Returns `false` for all other notices.
-    pub(crate) fn keep(&mut self, notice: &Notice) -> bool {
+    /// Keeps an event whose content JSON has as fields of a later one. Returns `false` for all other events.
+    pub(crate) fn keep(&mut self, event: &ClientEvent) -> bool {
         let Self { sends, queries } = self;
-        match notice {
-            Notice::Reach { number, without_keys, first_keys, .. } => {
+        match event {
+            ClientEvent::Reach { number, without_keys, first_keys, .. } => {
                 if sends.len() >= OUTBOX_SENDS_MAX {
                     sends.pop_first();
                 }
                 let without_keys = without_keys.iter().map(ToString::to_string).collect();
                 sends.insert(*number, Reach { without_keys, first_keys: convert(first_keys) });
             }
-            Notice::FirstKeys { query, first_keys, .. } => {
+            ClientEvent::FirstKeys { query, first_keys, .. } => {
                 if queries.len() >= QUERIES_MAX {
                     queries.pop_first();
                 }

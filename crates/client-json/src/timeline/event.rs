@@ -1,7 +1,7 @@
 //! Converts items, and the notices about them, into JSON events.
 
 use iris_client_core::{
-    ChatSummary, Content, FileInfo, Hit, Item, ItemKind, MessageItem, Notice, Piece, Quote, QuoteState,
+    ChatSummary, ClientEvent, Content, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, Quote, QuoteState,
     Reaction, Reference, Sending, TimelineNotice, TimelinePage,
 };
 use iris_types::hook::HookChange;
@@ -38,9 +38,9 @@ impl EventCodec {
         })
     }
 
-    /// Returns the event for a [`Notice::Changed`], `None` for other notices and unless changes are wanted.
-    pub(crate) fn change(&self, notice: &Notice) -> Option<Event> {
-        let Notice::Changed { with, from, seq, id, sent_at, content, .. } = notice else { return None };
+    /// Returns the event for a [`ClientEvent::Changed`], `None` for other events and unless changes are wanted.
+    pub(crate) fn change(&self, event: &ClientEvent) -> Option<Event> {
+        let ClientEvent::Changed { with, from, seq, id, sent_at, content } = event else { return None };
         if !self.tells_changes {
             return None;
         }

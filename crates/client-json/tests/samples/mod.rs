@@ -96,7 +96,7 @@ pub(crate) fn items() -> Vec<InboxItem> {
 /// Returns the outcomes of sends.
 pub(crate) fn settled() -> Vec<SettledMessage> {
     let sent = |durability| Outcome::Sent { conversation: GROUP, seq: Seq(3), sent_at: AT, durability };
-    let failed = Outcome::Failed(Refusal::after(ErrorCode::Busy, 200));
+    let failed = Outcome::Failed(Refusal::after(ErrorCode::Busy, 200).into());
     let settled = |to, outcome| SettledMessage {
         number: MessageNumber(1),
         to,

@@ -1,8 +1,8 @@
 //! Samples of replies, files, changes and timelines.
 
 use iris_client_core::{
-    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Notice,
-    Reference, SearchBatch, TimelineNotice, TimelinePage,
+    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Reference,
+    SearchBatch, TimelineNotice, TimelinePage,
 };
 use iris_types::{
     Attributes, Body, BodyKind, ConversationState, Flags, InboxMessage, Offset, Seq, Shown, Target,
@@ -63,8 +63,8 @@ pub(crate) fn client_events() -> Vec<ClientEvent> {
     ]
 }
 
-pub(crate) fn notices() -> Vec<Notice> {
-    let mut notices = vec![Notice::Timeline(TimelineNotice::Stale)];
+pub(crate) fn changes_and_answers() -> Vec<ClientEvent> {
+    let mut events = vec![ClientEvent::Timeline(TimelineNotice::Stale)];
     for with in [Target::Group(GROUP), user("bob").into()] {
         let item = Item::new("k".to_owned(), user("bob"), AT, ItemKind::Removed);
         let mut page = TimelinePage::new(with.clone(), GROUP, vec![item.clone()]);
@@ -78,16 +78,21 @@ pub(crate) fn notices() -> Vec<Notice> {
             TimelineNotice::Fetched { with: with.clone(), conversation: GROUP, left: 0 },
             TimelineNotice::Chats { query: QUERY, chats: Vec::new() },
         ];
-        notices.extend(of_timeline.map(Notice::Timeline));
+        events.extend(of_timeline.map(ClientEvent::Timeline));
         let changes = [
             edit(),
             Content::Reaction { target: target(), version: 1, emoji: vec!["👍".to_owned()] },
             Content::Deletion { target: target() },
             Content::Timer { version: 1, lifetime: None },
         ];
-        notices.extend(
-            changes.map(|content| Notice::changed(with.clone(), user("bob"), Seq(3), id(), AT, content)),
-        );
+        events.extend(changes.map(|content| ClientEvent::Changed {
+            with: with.clone(),
+            from: user("bob"),
+            seq: Seq(3),
+            id: id(),
+            sent_at: AT,
+            content,
+        }));
     }
-    notices
+    events
 }

@@ -3,10 +3,12 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use iris_client_core::{ContentError, FileError};
-use iris_types::Refusal;
+use iris_client_core::FileError;
 use iris_types::files::FileRefusal;
 use iris_types::limits::{FILE_BYTES_MAX, PICTURE_PIXELS_MAX};
+
+use crate::event::Failure;
+use crate::{ContentError, ErrorCode, Refusal};
 
 /// Reason why a transfer has ended without success. `Display` gives a sentence for the user.
 #[derive(Debug, thiserror::Error)]
@@ -46,6 +48,9 @@ pub enum TransferError {
         "the picture or video may have a location that cannot be removed: it can be sent as a file, with its metadata"
     )]
     MetadataUnremovable,
+    /// The server has refused with a code that is newer than [`Refusal`].
+    #[error(transparent)]
+    Failed(Failure),
 }
 
 impl TransferError {
@@ -64,6 +69,7 @@ impl TransferError {
             Self::Storage(refusal) => refusal.name(),
             Self::Refused(refusal) => refusal.code.name(),
             Self::Content(error) => error.name(),
+            Self::Failed(failure) => failure.name(),
             Self::Cancelled => "cancelled",
             Self::Panicked => "defect",
         }
@@ -77,8 +83,13 @@ impl TransferError {
         move |error| Self::Unwritable { path: path.to_owned(), error }
     }
 
-    pub(super) fn of_refusal(refusal: Refusal) -> Self {
-        ContentError::of_refusal(refusal).map_or(Self::Refused(refusal), Self::Content)
+    /// Returns the error for the refusal of a ticket.
+    pub(super) fn of_refusal(refusal: iris_types::Refusal) -> Self {
+        match ErrorCode::from_number(refusal.code as u16) {
+            Some(ErrorCode::UnknownOpcode) => ContentError::OldServer.into(),
+            Some(_) => Self::Refused(refusal.into()),
+            None => Self::Failed(refusal.into()),
+        }
     }
 
     pub(super) const fn of_file(error: FileError) -> Self {

@@ -5,7 +5,7 @@ use std::io::{self, Cursor, Read, Seek as _, Write as _};
 use std::path::Path;
 
 use image::ImageFormat;
-use iris_client_core::{Draft, FileInfo, FileSealer, safe_media_type};
+use iris_client_core::{FileInfo, FileSealer, safe_media_type};
 use iris_media::{SIGNATURE_BYTES, is_media, without_metadata};
 use iris_types::limits::FILE_BYTES_MAX;
 
@@ -13,6 +13,7 @@ use super::error::TransferError;
 use super::folder::{Folder, Scratch};
 use super::picture;
 use super::transfer::{MetadataFallback, NewFile};
+use crate::Draft;
 use crate::clock::random;
 
 /// An encrypted file.

@@ -73,7 +73,8 @@ pub enum TransferState {
     Running,
     /// The transfer fails for this reason, and the client tries again by itself.
     Interrupted(String),
-    /// The upload is complete, and its message is in the outbox. `ClientEvent::Settled` reports the result.
+    /// The upload is complete, and its message is in the outbox. [`crate::event::Event::Sent`] or
+    /// [`crate::event::Event::SendFailed`] reports the result.
     Sent(MessageNumber),
     /// The download is complete and checked, and was saved under this path.
     Saved(PathBuf),

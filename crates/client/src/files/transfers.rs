@@ -9,8 +9,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use iris_client_core::{
-    ClientCore, ClientEvent, ContentError, Draft, FileInfo, NewMessage, Notice, Now, Outcome, QueryError,
-    QueryNumber, Reference, SendError, SettledMessage, clean_file_name,
+    ClientCore, ClientEvent, FileInfo, NewMessage, Now, Outcome, QueryError, QueryNumber, Reference,
+    SendError, SettledMessage, clean_file_name,
 };
 use iris_types::limits::{FILE_PART_BYTES, REFERENCE_BYTES_MAX, TRANSFERS_MAX};
 use iris_types::{FileId, Target, UserId};
@@ -25,6 +25,7 @@ use super::seal::{Sealed, seal};
 use super::transfer::{MetadataFallback, NewFile, Transfer, TransferNumber, TransferState, Upload};
 use super::upload::upload;
 use crate::connect::Connector;
+use crate::{ContentError, Draft};
 
 /// The transfers that have not ended. There are at most [`TRANSFERS_MAX`].
 pub(crate) struct Transfers {
@@ -244,18 +245,15 @@ impl Transfers {
         }
     }
 
-    /// Takes a notice of the client core. Returns it, unless it answers a query for a ticket.
-    pub(crate) fn intercept_notice(&mut self, notice: Notice) -> Option<Notice> {
-        let Notice::FileTicket { query, result, .. } = notice else { return Some(notice) };
-        if let Some(reply) = self.tickets.remove(&query) {
-            drop(reply.send(result.map_err(TransferError::Storage)));
-        }
-        None
-    }
-
-    /// Takes an event of the client core. Returns it, unless it refuses a query for a ticket.
+    /// Takes an event of the client core. Returns it, unless it ends a query for a ticket.
     pub(crate) fn intercept(&mut self, event: ClientEvent) -> Option<ClientEvent> {
         match &event {
+            ClientEvent::FileTicket { query, result } => {
+                if let Some(reply) = self.tickets.remove(query) {
+                    drop(reply.send(result.clone().map_err(TransferError::Storage)));
+                }
+                return None;
+            }
             ClientEvent::QueryFailed { query, refusal } => {
                 if let Some(reply) = self.tickets.remove(query) {
                     drop(reply.send(Err(TransferError::of_refusal(*refusal))));

@@ -1,7 +1,7 @@
 //! Database rows of messages in the outbox, and of their results.
 
 use bytes::Bytes;
-use iris_client_core::{MessageNumber, Outcome, SettledMessage, UnsentMessage};
+use iris_client_core::{Failure, MessageNumber, Outcome, SettledMessage, UnsentMessage};
 use iris_types::{BodyKind, Durability, ErrorCode, Refusal};
 
 use super::fields::{Reader, put_optional, put_target, put_text};
@@ -65,7 +65,8 @@ pub(crate) fn encode_settled(settled: &SettledMessage) -> Vec<u8> {
             row.extend(sent_at.0.to_be_bytes());
         }
         Outcome::Accepted => row.push(4),
-        Outcome::Failed(refusal) => {
+        Outcome::Failed(failure) => {
+            let refusal = failure.to_released();
             row.push(2);
             row.extend((refusal.code as u16).to_be_bytes());
             row.extend(refusal.retry_after_ms.to_be_bytes());
@@ -91,7 +92,8 @@ pub(crate) fn decode_settled(number: MessageNumber, row: &[u8]) -> Option<Settle
         }
         4 => Outcome::Accepted,
         2 => {
-            Outcome::Failed(Refusal { code: ErrorCode::from_number(row.u16()?)?, retry_after_ms: row.u32()? })
+            let code = ErrorCode::from_number(row.u16()?)?;
+            Outcome::Failed(Failure::from_released(Refusal::after(code, row.u32()?)))
         }
         _ => return None,
     };

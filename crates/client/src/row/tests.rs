@@ -68,7 +68,7 @@ fn sends_are_read_back() {
                 sent_at: Timestamp(9),
                 durability,
             };
-            let failed = Outcome::Failed(Refusal::after(ErrorCode::IdTooOld, 5));
+            let failed = Outcome::Failed(Refusal::after(ErrorCode::IdTooOld, 5).into());
             for outcome in [sent(Durability::Quorum), sent(Durability::Guaranteed), Outcome::Accepted, failed]
             {
                 let settled =

@@ -78,7 +78,7 @@ impl Served {
             device: DeviceId::new(device).unwrap(),
             state_dir: self.state_dir(name, device),
             versions: Versions::ALL,
-            // `crates/iris/tests` test encryption, with the real server.
+            // `crates/iris/tests` test encryption in depth, with the real server.
             encryption: Encryption::PlainText,
         }
     }

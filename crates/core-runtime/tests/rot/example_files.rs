@@ -3,7 +3,6 @@
 use std::fmt::Write as _;
 
 use iris_types::files::{CreateFile, OpenFile, StoredFile};
-use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::request::{Answer, Request, SendMessage};
 use iris_types::{Attributes, FileId};
 use iris_worker::account::{AccountAnswer, AccountCall, FileCall, FileCursor, ListedFile};
@@ -31,8 +30,8 @@ pub(crate) fn write_after_flush(server: &mut Server) {
 pub(crate) fn describe(server: &mut Server, seen: &mut String) {
     for number in SENT[0]..SENT[1] + 2 {
         let open = OpenFile { target: user(AUTHOR).into(), file: FileId::from_bytes([number; 16]) };
-        let answer = server.ask(OTHER, Request::Keys(KeyRequest::OpenFile(open)));
-        if let Answer::Keys(KeyAnswer::File(Ok(ticket))) = answer {
+        let answer = server.ask(OTHER, Request::OpenFile(open));
+        if let Answer::FileTicket(Ok(ticket)) = answer {
             writeln!(seen, "file {number} of {AUTHOR}: {} bytes", ticket.size).unwrap();
         }
     }
@@ -77,8 +76,8 @@ fn write(server: &mut Server, number: u8) {
     for number in [number, number + 1] {
         let file = FileId::from_bytes([number; 16]);
         let create = CreateFile { target: user(OTHER).into(), file, size: u64::from(number) * 1_000 };
-        let answer = server.ask(AUTHOR, Request::Keys(KeyRequest::CreateFile(create)));
-        assert!(matches!(answer, Answer::Keys(KeyAnswer::File(Ok(_)))), "{answer:?}");
+        let answer = server.ask(AUTHOR, Request::CreateFile(create));
+        assert!(matches!(answer, Answer::FileTicket(Ok(_))), "{answer:?}");
     }
     let mut attributes = Attributes::new();
     attributes.file = Some(FileId::from_bytes([number; 16]));

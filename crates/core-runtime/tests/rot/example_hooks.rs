@@ -3,7 +3,6 @@
 use std::fmt::Write as _;
 
 use iris_types::hook::{ChangeHook, HookChange, HookHash};
-use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request};
 use iris_types::{ConversationId, CreateGroup, HookName, Target};
 use iris_vnode::hooks::Post;
@@ -32,8 +31,8 @@ pub(crate) fn write_after_flush(server: &mut Server) {
 
 /// Describes the webhooks and the notices. Formats without webhooks have none.
 pub(crate) fn describe(server: &mut Server, seen: &mut String) {
-    let listed = server.ask(ADMIN, KeyRequest::ListHooks { group: group() }.into());
-    if let Answer::Keys(KeyAnswer::Hooks(Ok(hooks))) = listed {
+    let listed = server.ask(ADMIN, Request::ListHooks { group: group() });
+    if let Answer::Hooks(Ok(hooks)) = listed {
         for hook in hooks {
             writeln!(seen, "webhook {} of {}", hook.name.as_str(), hook.added_by).unwrap();
         }
@@ -52,8 +51,8 @@ fn write(server: &mut Server, number: u8, name: &str) {
     let hash = HookHash::of(name);
     let add =
         ChangeHook { id: id(number), group: group(), name: HookName::new(name).unwrap(), hash: Some(hash) };
-    let answer = server.ask(ADMIN, KeyRequest::ChangeHook(add).into());
-    assert!(matches!(answer, Answer::Keys(KeyAnswer::Hooks(Ok(_)))), "{answer:?}");
+    let answer = server.ask(ADMIN, Request::ChangeHook(add));
+    assert!(matches!(answer, Answer::Hooks(Ok(_))), "{answer:?}");
     let post =
         Post { group: group(), hash, id: id(number + 1), earlier_id: None, text: "Build failed".to_owned() };
     let answer = server.call_account(ADMIN, AccountCall::PostNotice { post });

@@ -59,8 +59,10 @@ async fn list_conversations(
     query.allow(&["after", "limit"])?;
     let after = query.parse("after", ConversationId::parse)?;
     let limit = NonZeroU64::new(query.limit()?);
-    let reply =
-        service.device.ask(iris_client::Query::Conversations(ConversationsQuery { after, limit })).await?;
+    let reply = service
+        .device
+        .ask(iris_client_core::Query::Conversations(ConversationsQuery { after, limit }))
+        .await?;
     Ok(Json(serde_json::from_value(reply.fields).map_err(anyhow::Error::from)?))
 }
 
@@ -113,7 +115,7 @@ async fn target_of(service: &Service, conversation: ConversationId) -> Result<Ta
     let before = u128::from_be_bytes(conversation.0).checked_sub(1);
     let after = before.map(|number| ConversationId(number.to_be_bytes()));
     let list = ConversationsQuery { after, limit: Some(NonZeroU64::MIN) };
-    service.device.ask(iris_client::Query::Conversations(list)).await?;
+    service.device.ask(iris_client_core::Query::Conversations(list)).await?;
     let target = service.client.target(conversation).await?;
     target.ok_or_else(|| Problem::of_error(&json!({"name": "unknown_conversation"})))
 }

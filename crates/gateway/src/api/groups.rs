@@ -7,10 +7,11 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
 use iris_client::{
-    ConversationId, GroupChange, GroupDescription, GroupTitle, NewGroup, Policy, Request, Role, RosterQuery,
-    UserId,
+    ConversationId, GroupDescription, GroupTitle, NewGroup, Policy, Role, RosterQuery, UserId,
 };
 use iris_server_files::wall;
+use iris_types::GroupChange;
+use iris_types::request::Request;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -215,7 +216,7 @@ async fn list_members(
         after: query.parse("after", UserId::new)?,
         limit: NonZeroU64::new(query.limit()?),
     };
-    Ok(Json(convert(service.device.ask(iris_client::Query::Roster(roster)).await?.fields)?))
+    Ok(Json(convert(service.device.ask(iris_client_core::Query::Roster(roster)).await?.fields)?))
 }
 
 /// Add a member, or set a member's role
@@ -275,7 +276,7 @@ async fn read(service: &Service, group: ConversationId) -> Result<Group, Problem
 }
 
 async fn change(service: &Service, group: ConversationId, change: GroupChange) -> Result<(), Problem> {
-    service.device.ask(iris_client::Query::ChangeGroup { group, change }).await.map(drop)
+    service.device.ask(iris_client_core::Query::ChangeGroup { group, change }).await.map(drop)
 }
 
 /// Takes the fields that the description names from an event.

@@ -5,7 +5,6 @@ use std::net::TcpStream;
 
 use iris_protocol::client::ClientEvent;
 use iris_types::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
-use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::FILE_PART_BYTES;
 use iris_types::request::{Answer, Request, RequestId, SendMessage, Sent};
 use iris_types::{Attributes, Body, BodyKind, Durability, FileId, MessageId, RemovedMessage, Target, UserId};
@@ -53,11 +52,11 @@ impl Device {
 
     pub(super) fn create(&mut self, to: &str, number: u8, size: usize) -> Result<Transfer, FileRefusal> {
         let create = CreateFile { target: target(to), file: file(number), size: size as u64 };
-        self.transfer(number, KeyRequest::CreateFile(create))
+        self.transfer(number, Request::CreateFile(create))
     }
 
     pub(super) fn open(&mut self, with: &str, number: u8) -> Result<Transfer, FileRefusal> {
-        self.transfer(number, KeyRequest::OpenFile(OpenFile { target: target(with), file: file(number) }))
+        self.transfer(number, Request::OpenFile(OpenFile { target: target(with), file: file(number) }))
     }
 
     /// Uploads a file and sends its message.
@@ -89,9 +88,9 @@ impl Device {
         }
     }
 
-    fn transfer(&mut self, number: u8, request: KeyRequest) -> Result<Transfer, FileRefusal> {
-        let event = self.ask(&Request::Keys(request));
-        let ClientEvent::Answered { answer: Answer::Keys(KeyAnswer::File(result)), .. } = event else {
+    fn transfer(&mut self, number: u8, request: Request) -> Result<Transfer, FileRefusal> {
+        let event = self.ask(&request);
+        let ClientEvent::Answered { answer: Answer::FileTicket(result), .. } = event else {
             panic!("{event:?}")
         };
         let FileTicket { size, ticket } = result?;

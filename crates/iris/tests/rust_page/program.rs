@@ -4,7 +4,8 @@ use std::error::Error;
 use std::path::Path;
 use std::time::Duration;
 
-use iris_client::{Client, ClientEvent, DeviceId, Event, Options, TokenSource, Trust, UserId};
+use iris_client::event::Event;
+use iris_client::{Client, DeviceId, Options, TokenSource, Trust, UserId};
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<(), Box<dyn Error>> {
@@ -24,16 +25,15 @@ pub(crate) async fn ask_bob(server: &str, folder: &Path) -> Result<String, Box<d
     let (client, mut events) = Client::connect(options).await?;
     client.send_text(&UserId::new("bob")?, "Tea or coffee?").await?;
     let answer = loop {
-        match events.next().await.ok_or("the client has stopped")? {
-            Event::Machine(ClientEvent::Message { message, .. }) => break message,
-            Event::Machine(ClientEvent::Stopped(refusal)) => {
-                return Err(refusal.reason().unwrap_or(refusal.code.name()).into());
-            }
-            Event::ConnectFailed(error) => eprintln!("{error}; trying again"),
+        match events.recv().await.ok_or("the client has stopped")? {
+            Event::Message { message, .. } => break message,
+            Event::SendFailed { failure, .. } => eprintln!("not sent: {failure}"),
+            Event::Stopped { failure, .. } => return Err(failure.to_string().into()),
+            Event::ConnectFailed { error, .. } => eprintln!("{error}; trying again"),
             _ => {}
         }
     };
     client.close(Duration::from_secs(5)).await?;
-    while events.next().await.is_some() {} // Confirms the answer, and waits until the database is closed.
+    while events.recv().await.is_some() {} // Confirms the answer, and waits until the database is closed.
     Ok(format!("{}: {}", answer.from, answer.body.as_text().unwrap_or("(no text)")))
 }

@@ -3,9 +3,11 @@
 use bytes::Bytes;
 use iris_protocol::server::ServerEvent;
 use iris_protocol::{ServerFrame, Versions};
+use iris_types::files::CreateFile;
 use iris_types::keys::{KeyAnswer, KeyEventKind, KeyLogPage, KeyRequest};
 use iris_types::limits as l;
 use iris_types::request::{Answer, ListConversations, Request, RequestId};
+use iris_types::{ConversationId, FileId};
 use iris_types::{ErrorCode, KeyEventNumber};
 
 use super::{NOW, State, bytes, check, refuses, request, server_in, told};
@@ -49,7 +51,6 @@ fn at_bound(mut request: KeyRequest, field: usize, over: usize) -> Option<KeyReq
         (KeyRequest::PutSharedValue(value), 1) => value.name = sized(1 - over),
         (KeyRequest::PutSharedValue(value), 2) => value.bytes = sized(l::SHARED_VALUE_BYTES_MAX + over),
         (KeyRequest::ReadSharedValues { after }, 0) => *after = sized(l::SHARED_VALUE_NAME_BYTES_MAX + over),
-        (KeyRequest::CreateFile(create), 0) => create.size = 1 - over as u64,
         _ => return None,
     }
     Some(request)
@@ -68,6 +69,19 @@ fn request_at_a_bound_passes_and_one_beyond_it_is_refused_alone() {
             refuses(&beyond, ErrorCode::BadFrame);
         }
     }
+}
+
+#[test]
+fn file_has_at_least_one_byte() {
+    let frame = |size| {
+        let target = ConversationId([7; 16]).into();
+        bytes(&request(
+            1,
+            Request::CreateFile(CreateFile { target, file: FileId::from_bytes([4; 16]), size }),
+        ))
+    };
+    assert!(matches!(check(State::Ready, &frame(1), None)[..], [ServerEvent::Request { .. }]));
+    refuses(&frame(0), ErrorCode::BadFrame);
 }
 
 #[test]

@@ -6,6 +6,8 @@ use iris_protocol::hello::ClientHello;
 use iris_protocol::ping::Ping;
 use iris_protocol::server::ACKNOWLEDGE_REQUEST;
 use iris_protocol::{Capabilities, ClientFrame, Versions};
+use iris_types::files::{CreateFile, OpenFile};
+use iris_types::hook::{ChangeHook, HookHash};
 use iris_types::request::{
     BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts, ReadRoster,
     RenameDevice, Request, RevokeDevice, SetFlags,
@@ -14,10 +16,11 @@ use iris_types::{
     Audience, ChangeGroup, ConversationId, CreateGroup, DeviceLabel, GroupChange, Policy, PresenceTarget,
     Role, Seq, SettingsChange, Timestamp, UserId,
 };
+use iris_types::{FileId, HookName};
 use serde_json::{Value, json};
 
 use super::items::{
-    Fields, hex, send_from_json, send_to_json, target_to_json, with_fingerprint, with_request,
+    Fields, hex, send_from_json, send_to_json, target_to_json, unhex, with_fingerprint, with_request,
 };
 
 /// Returns the frame's name and its fields.
@@ -126,6 +129,20 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
         Request::Watch(users) => ("Watch", json!({"items": watched_to_json(users)})),
         Request::ReadPresence(users) => ("ReadPresence", json!({"items": watched_to_json(users)})),
         Request::Typing { target, on } => ("Typing", json!({"target": target_to_json(target), "on": on})),
+        Request::CreateFile(CreateFile { target, file, size }) => {
+            ("CreateFile", json!({"target": target_to_json(target), "file": file.to_string(), "size": size}))
+        }
+        Request::ChangeHook(ChangeHook { id, group, name, hash }) => {
+            let hash = hash.map(|hash| hex(&hash.0));
+            (
+                "ChangeHook",
+                json!({"id": hex(&id.to_bytes()), "group": hex(&group.0), "name": name.as_str(), "hash": hash}),
+            )
+        }
+        Request::ListHooks { group } => ("ListHooks", json!({"group": hex(&group.0)})),
+        Request::OpenFile(OpenFile { target, file }) => {
+            ("OpenFile", json!({"target": target_to_json(target), "file": file.to_string()}))
+        }
         Request::Keys(request) => super::key_fields::request_to_json(request),
     }
 }
@@ -225,6 +242,22 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
         "Watch" => Request::Watch(watched_from_json(fields)),
         "ReadPresence" => Request::ReadPresence(watched_from_json(fields)),
         "Typing" => Request::Typing { target: fields.target("target"), on: fields.flag("on") },
+        "CreateFile" => Request::CreateFile(CreateFile {
+            target: fields.target("target"),
+            file: FileId::from_bytes(fields.array("file")),
+            size: fields.u64("size"),
+        }),
+        "ChangeHook" => Request::ChangeHook(ChangeHook {
+            id: iris_types::MessageId::from_bytes(fields.array("id")).unwrap(),
+            group: ConversationId(fields.array("group")),
+            name: HookName::new(fields.text("name")).unwrap(),
+            hash: fields.0["hash"].as_str().map(|hash| HookHash(unhex(hash).try_into().unwrap())),
+        }),
+        "ListHooks" => Request::ListHooks { group: ConversationId(fields.array("group")) },
+        "OpenFile" => Request::OpenFile(OpenFile {
+            target: fields.target("target"),
+            file: FileId::from_bytes(fields.array("file")),
+        }),
         other => Request::Keys(super::key_fields::request_from_json(other, fields)),
     }
 }

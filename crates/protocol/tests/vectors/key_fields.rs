@@ -1,15 +1,13 @@
 //! The frames about keys as JSON, and back.
 
 use bytes::Bytes;
-use iris_types::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
-use iris_types::hook::{ChangeHook, Hook, HookHash, HookRefusal};
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyEvent,
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyNotice, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart,
     PutPrekeys, ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, RevocationCause, SharedValue,
     SharedValuePage,
 };
-use iris_types::{ConversationId, DeviceId, FileId, HookName, KeyEventNumber, Seq, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, KeyEventNumber, Seq, Timestamp, UserId};
 use serde_json::{Value, json};
 
 use super::items::{Fields, hex, target_to_json, unhex};
@@ -68,20 +66,6 @@ pub(crate) fn request_to_json(request: &KeyRequest) -> (&'static str, Value) {
         }
         KeyRequest::PutSharedValue(value) => ("PutSharedValue", value_to_json(value)),
         KeyRequest::ReadSharedValues { after } => ("ReadSharedValues", json!({"after": hex(after)})),
-        KeyRequest::CreateFile(CreateFile { target, file, size }) => {
-            ("CreateFile", json!({"target": target_to_json(target), "file": file.to_string(), "size": size}))
-        }
-        KeyRequest::ChangeHook(ChangeHook { id, group, name, hash }) => {
-            let hash = hash.map(|hash| hex(&hash.0));
-            (
-                "ChangeHook",
-                json!({"id": hex(&id.to_bytes()), "group": hex(&group.0), "name": name.as_str(), "hash": hash}),
-            )
-        }
-        KeyRequest::ListHooks { group } => ("ListHooks", json!({"group": hex(&group.0)})),
-        KeyRequest::OpenFile(OpenFile { target, file }) => {
-            ("OpenFile", json!({"target": target_to_json(target), "file": file.to_string()}))
-        }
     }
 }
 
@@ -146,22 +130,6 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
         }),
         "PutSharedValue" => KeyRequest::PutSharedValue(value_from_json(fields)),
         "ReadSharedValues" => KeyRequest::ReadSharedValues { after: fields.bytes("after") },
-        "CreateFile" => KeyRequest::CreateFile(CreateFile {
-            target: fields.target("target"),
-            file: FileId::from_bytes(fields.array("file")),
-            size: fields.u64("size"),
-        }),
-        "ChangeHook" => KeyRequest::ChangeHook(ChangeHook {
-            id: iris_types::MessageId::from_bytes(fields.array("id")).unwrap(),
-            group: ConversationId(fields.array("group")),
-            name: HookName::new(fields.text("name")).unwrap(),
-            hash: fields.0["hash"].as_str().map(|hash| HookHash(unhex(hash).try_into().unwrap())),
-        }),
-        "ListHooks" => KeyRequest::ListHooks { group: ConversationId(fields.array("group")) },
-        "OpenFile" => KeyRequest::OpenFile(OpenFile {
-            target: fields.target("target"),
-            file: FileId::from_bytes(fields.array("file")),
-        }),
         other => panic!("frame {other}"),
     }
 }
@@ -192,17 +160,6 @@ pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
             ("Prekeys", json!({"items": items.iter().map(item).collect::<Value>()}))
         }
         KeyAnswer::KeyBackup(records) => ("KeyBackup", records_to_json(records)),
-        KeyAnswer::File(Ok(FileTicket { size, ticket })) => {
-            ("FileTicket", json!({"reason": 0, "size": size, "ticket": ticket}))
-        }
-        KeyAnswer::Hooks(Ok(hooks)) => {
-            let item = |hook: &Hook| json!({"name": hook.name.as_str(), "added_by": hook.added_by.as_str(), "added_at": hook.added_at.0});
-            ("Hooks", json!({"reason": 0, "items": hooks.iter().map(item).collect::<Value>()}))
-        }
-        KeyAnswer::Hooks(Err(refusal)) => ("Hooks", json!({"reason": *refusal as u8, "items": []})),
-        KeyAnswer::File(Err(refusal)) => {
-            ("FileTicket", json!({"reason": *refusal as u8, "size": 0, "ticket": ""}))
-        }
         KeyAnswer::SharedValues(page) => {
             let items: Value = page.values.iter().map(value_to_json).collect();
             ("SharedValues", json!({"more": page.more, "items": items}))
@@ -244,18 +201,6 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
             let values = fields.list("items").map(|item| value_from_json(&item)).collect();
             KeyAnswer::SharedValues(SharedValuePage { values, more: fields.flag("more") })
         }
-        "Hooks" => {
-            let hook = |item: Fields<'_>| {
-                let name = HookName::new(item.text("name")).unwrap();
-                Hook::new(name, item.user("added_by"), Timestamp(item.u64("added_at")))
-            };
-            let hooks = fields.list("items").map(hook).collect();
-            KeyAnswer::Hooks(HookRefusal::from_number(fields.u8("reason")).map_or(Ok(hooks), Err))
-        }
-        "FileTicket" => KeyAnswer::File(match FileRefusal::from_number(fields.u8("reason")) {
-            Some(refusal) => Err(refusal),
-            None => Ok(FileTicket { size: fields.u64("size"), ticket: fields.text("ticket").to_owned() }),
-        }),
         other => panic!("answer {other}"),
     }
 }

@@ -4,11 +4,15 @@ use bytes::Bytes;
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::{ClientFrame, ServerFrame};
+use iris_types::HookName;
 use iris_types::files::FileRefusal;
+use iris_types::files::FileTicket;
+use iris_types::hook::{Hook, HookRefusal};
 use iris_types::keys::{
     ClaimedPrekey, DeviceListPage, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList,
     ReadKeyLog, RevocationCause,
 };
+use iris_types::request::AnswerKind;
 use iris_types::request::{Answer, Request};
 use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, Timestamp};
 
@@ -26,18 +30,11 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
         }),
     ];
     // The requests for tickets and about webhooks come last, so that the released vectors keep their ids.
-    let (tickets, keys): (Vec<_>, Vec<_>) = KeyRequest::samples().into_iter().partition(|sample| {
-        matches!(
-            sample,
-            KeyRequest::CreateFile(_)
-                | KeyRequest::OpenFile(_)
-                | KeyRequest::ChangeHook(_)
-                | KeyRequest::ListHooks { .. }
-        )
-    });
-    (70..)
-        .zip(keys.into_iter().chain(others).chain(tickets))
-        .map(|(id, keys)| request(id, Request::Keys(keys)))
+    let keys = KeyRequest::samples().into_iter().chain(others).map(Request::Keys);
+    let is_last =
+        |sample: &Request| matches!(sample.properties().answer, AnswerKind::FileTicket | AnswerKind::Hooks);
+    let last = Request::samples().into_iter().filter(is_last);
+    (70..).zip(keys.chain(last)).map(|(id, asked)| request(id, asked))
 }
 
 pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
@@ -46,19 +43,17 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         KeyAnswer::PrekeyCount(PrekeyCount { next: 0, left: 0, signed: None }),
         KeyAnswer::Prekeys(vec![ClaimedPrekey { device, signed, one_time: None }]),
     ];
-    let (tickets, keys): (Vec<_>, Vec<_>) = KeyAnswer::samples()
+    let keys = KeyAnswer::samples()
         .into_iter()
-        .partition(|sample| matches!(sample, KeyAnswer::File(_) | KeyAnswer::Hooks(_)));
-    let answers = (70..).zip(
-        keys.into_iter()
-            .chain(others)
-            .chain(tagged_device_lists().map(KeyAnswer::DeviceList))
-            .chain(tickets)
-            .chain([
-                KeyAnswer::File(Err(FileRefusal::UserQuota)),
-                KeyAnswer::Hooks(Err(iris_types::hook::HookRefusal::TooMany)),
-            ]),
-    );
+        .chain(others)
+        .chain(tagged_device_lists().map(KeyAnswer::DeviceList));
+    let hook = Hook::new(HookName::new("CI").unwrap(), user("bob"), Timestamp(1_767_225_600_000));
+    let answers = (70..).zip(keys.map(Answer::Keys).chain([
+        Answer::FileTicket(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() })),
+        Answer::Hooks(Ok(vec![hook])),
+        Answer::FileTicket(Err(FileRefusal::UserQuota)),
+        Answer::Hooks(Err(HookRefusal::TooMany)),
+    ]));
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {
             let key_event = target.map(|target| (target, KeyEventNumber(3)));
@@ -66,10 +61,7 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
             Entry::Whole(InboxEntry { offset: Offset(offset), item })
         });
     let batch = ServerFrame::Batch(notices.clone().map(BatchItem::Entry).to_vec());
-    answers
-        .map(|(id, keys)| answer(id, Answer::Keys(keys)))
-        .chain(notices.map(ServerFrame::Entry))
-        .chain([batch])
+    answers.map(|(id, given)| answer(id, given)).chain(notices.map(ServerFrame::Entry)).chain([batch])
 }
 
 /// Returns pages of device lists that have each tagged field.

@@ -10,6 +10,9 @@ use iris_protocol::read_history::{HistoryBatch, HistoryEnd, HistoryItem};
 use iris_protocol::read_inbox::{Gap, PageEnd, SyncNeeded};
 use iris_protocol::refusal::Refused;
 use iris_protocol::{Capabilities, DrainHint, ServerFrame, ServerLimits};
+use iris_types::HookName;
+use iris_types::files::{FileRefusal, FileTicket};
+use iris_types::hook::{Hook, HookRefusal};
 use iris_types::request::{Answer, Attached, ConversationPage};
 use iris_types::{
     BodyKind, ConversationId, ConversationSummary, DeviceLabel, DeviceSummary, GroupSummary,
@@ -192,6 +195,17 @@ fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
         Answer::Presence(items) => {
             ("Presences", json!({"items": items.iter().map(presence_to_json).collect::<Vec<_>>()}))
         }
+        Answer::FileTicket(Ok(FileTicket { size, ticket })) => {
+            ("FileTicket", json!({"reason": 0, "size": size, "ticket": ticket}))
+        }
+        Answer::Hooks(Ok(hooks)) => {
+            let item = |hook: &Hook| json!({"name": hook.name.as_str(), "added_by": hook.added_by.as_str(), "added_at": hook.added_at.0});
+            ("Hooks", json!({"reason": 0, "items": hooks.iter().map(item).collect::<Value>()}))
+        }
+        Answer::Hooks(Err(refusal)) => ("Hooks", json!({"reason": *refusal as u8, "items": []})),
+        Answer::FileTicket(Err(refusal)) => {
+            ("FileTicket", json!({"reason": *refusal as u8, "size": 0, "ticket": ""}))
+        }
         Answer::Keys(answer) => super::key_fields::answer_to_json(answer),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {
             panic!("{answer:?} is not one frame")
@@ -323,6 +337,18 @@ fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
         }),
         "Settings" => Answer::Settings(fields.settings()),
         "Presences" => Answer::Presence(fields.list("items").map(|item| presence_from_json(&item)).collect()),
+        "Hooks" => {
+            let hook = |item: Fields<'_>| {
+                let name = HookName::new(item.text("name")).unwrap();
+                Hook::new(name, item.user("added_by"), Timestamp(item.u64("added_at")))
+            };
+            let hooks = fields.list("items").map(hook).collect();
+            Answer::Hooks(HookRefusal::from_number(fields.u8("reason")).map_or(Ok(hooks), Err))
+        }
+        "FileTicket" => Answer::FileTicket(match FileRefusal::from_number(fields.u8("reason")) {
+            Some(refusal) => Err(refusal),
+            None => Ok(FileTicket { size: fields.u64("size"), ticket: fields.text("ticket").to_owned() }),
+        }),
         other => Answer::Keys(super::key_fields::answer_from_json(other, fields)),
     }
 }

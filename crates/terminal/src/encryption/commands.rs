@@ -1,6 +1,7 @@
 //! Typed commands about encryption.
 
-use iris_client::{Contact, DeviceId, EncryptionQuery, RecoveryKey, Target, UserId};
+use iris_client::{Contact, DeviceId, RecoveryKey, Target, UserId};
+use iris_client_core::EncryptionQuery;
 
 use crate::words::{t, translated};
 

@@ -1,9 +1,10 @@
 //! Sentences about encryption.
 
 use iris_client::{
-    Alarm, BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionEvent,
-    EncryptionMode, EncryptionStatus, Notice, OLD_SERVER, OwnDevice, Target, UserId, WaitReason,
+    BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionMode,
+    OLD_SERVER, OwnDevice, Target, UserId,
 };
+use iris_client_core::{Alarm, ClientEvent, EncryptionEvent, EncryptionStatus, WaitReason, sentences};
 
 use crate::words::{find, t, translated};
 
@@ -73,25 +74,30 @@ pub(crate) fn old_server_for_scripts() -> String {
     format!("{OLD_SERVER}. With --plain they are sent without encryption")
 }
 
-/// Returns the conversation that a notice is about and its sentences, with the ways to go on.
-pub(crate) fn notice(notice: &Notice) -> Option<(&Target, String)> {
-    match notice {
-        Notice::CannotRead { with, users, is_encrypted, .. } => {
+/// Returns the conversation and the sentences for an event about members who may not read it, with the ways to go on.
+/// `None` for other events.
+pub(crate) fn readers(event: &ClientEvent) -> Option<(&Target, String)> {
+    match event {
+        ClientEvent::CannotRead { with, users, is_encrypted, .. } => {
             let ways = match with {
                 _ if *is_encrypted => t!("ways-upgrade"),
                 Target::User(_) => t!("ways-plain"),
                 Target::Group(_) => t!("ways-plain-or-not"),
             };
             let arguments = [("users", names(users, ", ")), ("count", users.len().to_string())];
-            Some((with, format!("{}. {ways}", translated("cannot-read", &arguments, notice))))
+            Some((
+                with,
+                format!("{}. {ways}", translated("cannot-read", &arguments, sentences::cannot_read(users))),
+            ))
         }
-        Notice::Reach { with, without_keys, first_keys, .. } => {
+        ClientEvent::Reach { with, without_keys, first_keys, .. } => {
             let invited: Vec<UserId> = first_keys.iter().map(|key| key.user.clone()).collect();
             let parts = [("sdk-first-keys", &invited), ("sdk-without-keys", without_keys)];
             let parts = parts.into_iter().filter(|(_, users)| !users.is_empty());
             let parts: Option<Vec<String>> =
                 parts.map(|(id, users)| find(id, &[("users", names(users, ", "))])).collect();
-            let reason = parts.map_or_else(|| notice.to_string(), |parts| parts.join("; "));
+            let reason =
+                parts.map_or_else(|| sentences::reach(without_keys, first_keys), |parts| parts.join("; "));
             Some((with, t!("sent-but", reason = reason)))
         }
         _ => None,

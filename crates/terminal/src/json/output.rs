@@ -5,7 +5,7 @@
 
 use std::io::{self, Write};
 
-use iris_client::Update;
+use iris_client::internal::Report;
 use iris_client_commands::{Confirmation, Output};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::fs::{FileType, fstat};
@@ -40,8 +40,8 @@ impl Output for StandardOutput {
         Ok(())
     }
 
-    fn observe(&mut self, update: &Update) {
-        remarks::print(update);
+    fn observe(&mut self, report: &Report) {
+        remarks::print(report);
     }
 
     fn written(&self) -> u64 {

@@ -1,11 +1,25 @@
-//! Prints devices, the hits of a search, and the results of messages.
+//! Prints conversations, devices, the hits of a search, and the results of messages.
 
-use iris_client::{ContentError, DeviceLabel, DeviceSummary, Hit, Outcome, SearchBatch, SettledMessage};
+use iris_client::{ConversationSummary, ConversationTitle, DeviceLabel, DeviceSummary, Hit, SearchBatch};
+use iris_client_core::{Failure, Outcome, SettledMessage};
 use iris_stdio::print_line;
 
-use super::text::indented;
+use super::text::{indented, printable};
 use crate::local_time::LocalTime;
 use crate::refusal::reason;
+
+pub(super) fn show_conversations(items: &[ConversationSummary]) {
+    if items.is_empty() {
+        print_line!("* no conversations yet");
+    }
+    for item in items {
+        let name = match &item.with {
+            ConversationTitle::User(user) => user.to_string(),
+            ConversationTitle::Group(title) => format!("group {}", printable(title.as_str())),
+        };
+        print_line!("* {name} ({} messages, {} unread)", item.last_seq, item.unread);
+    }
+}
 
 pub(super) fn show_device(item: &DeviceSummary) {
     let label = item.label.as_ref().map_or("", DeviceLabel::as_str);
@@ -17,10 +31,10 @@ pub(super) fn show_result(settled: &SettledMessage) {
     match settled.outcome {
         Outcome::Sent { .. } => print_line!("  ✓ {}", settled.to),
         Outcome::Accepted => print_line!("  ? {}: accepted, and may be lost", settled.to),
-        Outcome::Failed(refusal) => match ContentError::of_refusal(refusal) {
-            Some(error) => print_line!("! not sent to {}: {error}", settled.to),
-            None => print_line!("! not sent to {}: {}", settled.to, reason(refusal)),
-        },
+        Outcome::Failed(Failure::Content(error)) => print_line!("! not sent to {}: {error}", settled.to),
+        Outcome::Failed(Failure::Refused(refusal)) => {
+            print_line!("! not sent to {}: {}", settled.to, reason(refusal));
+        }
     }
 }
 

@@ -2,27 +2,29 @@
 //!
 //! All that another user has chosen passes [`indented`] or [`excerpt`].
 
+use iris_client::internal::Report;
 use iris_client::{
-    Body, ClientEvent, Content, Details, EncryptionEvent, Event, Item, ItemKind, Notice, Reference, Target,
-    Timestamp, Transfer, TransferError, TransferState, Update,
+    Body, Content, Details, Item, ItemKind, Reference, Target, Timestamp, Transfer, TransferError,
+    TransferState,
 };
+use iris_client_core::{ClientEvent, EncryptionEvent};
 
 use super::text::{excerpt, indented};
 
-/// Returns the messages that the lines for an update quote, each with its conversation.
-pub(super) fn references(update: &Update) -> Vec<(Target, Reference)> {
+/// Returns the messages that the lines for a report quote, each with its conversation.
+pub(super) fn references(report: &Report) -> Vec<(Target, Reference)> {
     let quoted = |with: Target, body: &Body, at: Timestamp| Some((with, Details::of(body, at).reply_to?));
-    match update {
-        Update::Event(Event::Machine(
+    match report {
+        Report::Core(
             ClientEvent::Message { message, .. }
             | ClientEvent::Encryption(EncryptionEvent::Decrypted { message, .. }),
-        )) => {
+        ) => {
             Vec::from_iter(quoted(message.with.target(message.conversation), &message.body, message.sent_at))
         }
-        Update::Event(Event::Machine(ClientEvent::HistoryPage { with, entries, .. })) => {
+        Report::Core(ClientEvent::HistoryPage { with, entries, .. }) => {
             entries.iter().filter_map(|entry| quoted(with.clone(), &entry.body, entry.sent_at)).collect()
         }
-        Update::Notice(Notice::Changed { with, content: Content::Reaction { target, .. }, .. }) => {
+        Report::Core(ClientEvent::Changed { with, content: Content::Reaction { target, .. }, .. }) => {
             vec![(with.clone(), target.clone())]
         }
         _ => Vec::new(),

@@ -4,9 +4,8 @@ use std::fmt::Display;
 use std::num::NonZeroU64;
 
 use anyhow::Result;
-use iris_client::{
-    Client, DeviceId, DeviceLabel, EncryptionQuery, HistoryFrom, HistoryQuery, Target, UserId,
-};
+use iris_client::{Client, DeviceId, DeviceLabel, HistoryFrom, HistoryQuery, Target, UserId};
+use iris_client_core::EncryptionQuery;
 use iris_stdio::{print_error, print_line};
 
 use super::commands::Commands;
@@ -42,7 +41,7 @@ impl Screen {
         if let Some(command) = text.strip_prefix('/').and_then(encryption::parse) {
             let open = self.to.as_ref().map(Target::from);
             match command.and_then(|command| command.action(self.encrypts, open, self.contact.as_ref())) {
-                Ok(encryption::Action::Ask(query)) => self.tally.asked(client.ask(query).await?),
+                Ok(encryption::Action::Ask(query)) => self.tally.asked(client.ask_core(query).await?),
                 Ok(encryption::Action::SetStrict(is_on)) => self.tally.asked(client.set_strict(is_on).await?),
                 Err(why) => self.refuse(why),
             }
@@ -76,7 +75,7 @@ impl Screen {
             }
             (Some("/history"), count) => self.history(client, count).await?,
             (Some("/devices"), _) if self.encrypts => {
-                self.tally.asked(client.ask(EncryptionQuery::Devices).await?)
+                self.tally.asked(client.ask_core(EncryptionQuery::Devices).await?)
             }
             (Some("/devices"), _) => self.tally.asked(client.devices().await?),
             (Some("/rename"), name) => {

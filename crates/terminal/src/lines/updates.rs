@@ -1,13 +1,15 @@
-//! Prints the client's updates.
+//! Prints the client's reports.
 
 use anyhow::Result;
+use iris_client::internal::Report;
 use iris_client::{
-    Anchor, Body, Change, Client, ClientEvent, ConversationTitle, Details, EncryptionEvent, Event,
-    HookChange, InboxMessage, Notice, Reference, Target, TimelineNotice, Update,
+    Anchor, Body, Client, Content, ConversationTitle, Details, HookChange, InboxMessage, Reference, Target,
+    TimelineNotice, UserId,
 };
 use iris_client_commands::CLIENT_PANICKED;
+use iris_client_core::{ClientEvent, EncryptionEvent, sentences};
 use iris_stdio::print_line;
-use iris_types::Timestamp;
+use iris_types::{Change, Timestamp};
 
 use super::{Screen, answers, content, indented, printable};
 use crate::names::similar_user;
@@ -15,10 +17,10 @@ use crate::refusal::{SERVER_BUSY, reason};
 use crate::{encryption, losses};
 
 impl Screen {
-    /// Reads the messages to which an update refers from the timeline. A reply contains no copy of its original.
-    pub(super) async fn look_up_quotes(&mut self, client: &Client, update: &Update) {
+    /// Reads the messages to which a report refers from the timeline. A reply contains no copy of its original.
+    pub(super) async fn look_up_quotes(&mut self, client: &Client, report: &Report) {
         self.quotes.clear();
-        for (with, message) in content::references(update) {
+        for (with, message) in content::references(report) {
             let page = client.timeline(with, Anchor::AroundMessage(message.clone()), 1).await;
             if let Some(item) = page
                 .ok()
@@ -33,63 +35,26 @@ impl Screen {
         self.quotes.get(message).cloned().unwrap_or_else(|| content::unknown(message))
     }
 
-    pub(super) fn update(&mut self, update: Update) -> Result<()> {
-        match update {
-            Update::Event(event) => return self.event(event),
-            Update::Transfer(transfer) => {
+    pub(super) fn report(&mut self, report: Report) -> Result<()> {
+        match report {
+            Report::Core(event) => {
+                self.tally.observe(&event);
+                self.event(event);
+            }
+            Report::Transfer(transfer) => {
                 self.tally.observe_transfer(&transfer);
                 if let Some(line) = content::transfer(&transfer) {
                     print_line!("{line}");
                 }
             }
-            Update::Notice(Notice::Changed { with, from, sent_at, content, .. }) => {
-                if let Some(words) = content::change(&content, |message| self.quote(message)) {
-                    let place = if with == Target::from(&from) {
-                        String::new()
-                    } else {
-                        format!(", in the chat with {with},")
-                    };
-                    print_line!("{} * {from}{place} {words}", self.local.clock(sent_at));
-                }
-            }
-            Update::Notice(Notice::Timeline(TimelineNotice::Found { query, batch })) => {
-                answers::show_hits(&batch, &self.local);
-                if !batch.more {
-                    self.tally.answered(query);
-                }
-            }
-            Update::Notice(notice @ Notice::Strict { .. }) => print_line!("* {notice}"),
-            Update::Notice(Notice::Load { is_busy, .. }) => {
-                if is_busy && !self.is_server_busy {
-                    print_line!("* {SERVER_BUSY}");
-                }
-                self.is_server_busy = is_busy;
-            }
-            Update::Notice(notice) => {
-                losses::print(&notice);
-                if let Some((with, words)) = encryption::notice(&notice)
-                    && self.told.insert(with.clone(), words.clone()).as_ref() != Some(&words)
-                {
-                    print_line!("! {with}: {words}");
-                }
-            }
-            _ => {}
+            Report::ConnectFailed(error) => print_line!("! not connected: {error}; trying again"),
+            Report::DatabaseFailed(error) => anyhow::bail!("{error}"),
+            Report::Panicked => anyhow::bail!(CLIENT_PANICKED),
         }
         Ok(())
     }
 
-    fn event(&mut self, event: Event) -> Result<()> {
-        self.tally.observe(&event);
-        match event {
-            Event::Machine(event) => self.machine(event),
-            Event::ConnectFailed(error) => print_line!("! not connected: {error}; trying again"),
-            Event::DatabaseFailed(error) => anyhow::bail!("{error}"),
-            Event::Panicked => anyhow::bail!(CLIENT_PANICKED),
-        }
-        Ok(())
-    }
-
-    fn machine(&mut self, event: ClientEvent) {
+    fn event(&mut self, event: ClientEvent) {
         match event {
             ClientEvent::Conversations { query, items, .. } if self.asked == Some(query) => {
                 self.learn(items.into_iter().map(|item| item.with));
@@ -121,26 +86,52 @@ impl Screen {
             ClientEvent::HistoryEnd { count, more, .. } => {
                 print_line!("* {count} messages{}", if more { "; there are more" } else { "" });
             }
-            ClientEvent::Conversations { items, .. } => {
-                if items.is_empty() {
-                    print_line!("* no conversations yet");
-                }
-                for item in items {
-                    let name = match &item.with {
-                        ConversationTitle::User(user) => user.to_string(),
-                        ConversationTitle::Group(title) => format!("group {}", printable(title.as_str())),
-                    };
-                    print_line!("* {name} ({} messages, {} unread)", item.last_seq, item.unread);
-                }
-            }
+            ClientEvent::Conversations { items, .. } => answers::show_conversations(&items),
             ClientEvent::Devices { items, .. } => items.iter().for_each(answers::show_device),
             ClientEvent::Done { .. } => print_line!("* done"),
             ClientEvent::QueryFailed { refusal, .. } => print_line!("! not answered: {}", reason(refusal)),
             event if event.is_old_server() => print_line!("! {}", encryption::old_server()),
             ClientEvent::Refused(refusal) => print_line!("* the server says {refusal}; trying again"),
             ClientEvent::Stopped(refusal) => print_line!("! the server says {refusal}; not trying again"),
+            ClientEvent::Changed { with, from, sent_at, content, .. } => {
+                self.change(&with, &from, sent_at, &content)
+            }
+            ClientEvent::Timeline(TimelineNotice::Found { batch, .. }) => {
+                answers::show_hits(&batch, &self.local)
+            }
+            ClientEvent::Strict { is_on, .. } => print_line!("* {}", sentences::strict(is_on)),
+            ClientEvent::Load { is_busy, .. } => self.load(is_busy),
+            ClientEvent::Lost(_) | ClientEvent::BroughtBack { .. } => losses::print(&event),
+            ClientEvent::CannotRead { .. } | ClientEvent::Reach { .. } => self.readers(&event),
             // Only the full-screen mode shows other changes.
             _ => {}
+        }
+    }
+
+    fn change(&self, with: &Target, from: &UserId, sent_at: Timestamp, change: &Content) {
+        if let Some(words) = content::change(change, |message| self.quote(message)) {
+            let place = if *with == Target::from(from) {
+                String::new()
+            } else {
+                format!(", in the chat with {with},")
+            };
+            print_line!("{} * {from}{place} {words}", self.local.clock(sent_at));
+        }
+    }
+
+    fn load(&mut self, is_busy: bool) {
+        if is_busy && !self.is_server_busy {
+            print_line!("* {SERVER_BUSY}");
+        }
+        self.is_server_busy = is_busy;
+    }
+
+    /// Names the members who may not read a conversation, unless the last such line there has said the same.
+    fn readers(&mut self, event: &ClientEvent) {
+        if let Some((with, words)) = encryption::readers(event)
+            && self.told.insert(with.clone(), words.clone()).as_ref() != Some(&words)
+        {
+            print_line!("! {with}: {words}");
         }
     }
 

@@ -17,11 +17,12 @@ mod transfers;
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client::{
-    BodyKind, Change, ClientEvent, ConversationId, Details, DeviceId, Event, Flags, InboxMessage,
-    MembershipStatus, MessageNumber, PresenceState, PresenceTarget, Query, QueryNumber, Reference,
-    RosterQuery, Seq, Settings, Target, Timestamp, Transfer, TransferNumber, Typing, UserId,
+    BodyKind, ConversationId, Details, DeviceId, Flags, InboxMessage, MembershipStatus, MessageNumber,
+    PresenceState, PresenceTarget, QueryNumber, Reference, RosterQuery, Seq, Settings, Target, Timestamp,
+    Transfer, TransferNumber, Typing, UserId,
 };
-use iris_client_commands::CLIENT_PANICKED;
+use iris_client_core::{ClientEvent, Query, sentences};
+use iris_types::Change;
 use iris_types::request::{MarkRead, Request};
 
 use self::encryption::EncryptionState;
@@ -32,7 +33,7 @@ use super::panel::Panel;
 use super::search::Search;
 use super::thread::Thread;
 use super::view::{Position, View};
-use crate::words::t;
+use crate::words::{t, translated};
 
 /// State of the full-screen mode.
 #[derive(Debug)]
@@ -231,18 +232,11 @@ impl App {
         counted.map(|thread| thread.unread).sum()
     }
 
-    pub(super) fn event(&mut self, event: Event) {
+    pub(super) fn event(&mut self, event: ClientEvent) {
         match event {
-            Event::Machine(event) if event.answers().is_some() => self.answer(event),
-            Event::Machine(event) => self.machine(event),
-            Event::ConnectFailed(error) => self.link = Link::Lost(Some(error.to_string())),
-            Event::DatabaseFailed(error) => self.show_error(error.to_string()),
-            Event::Panicked => self.show_error(CLIENT_PANICKED.to_owned()),
-        }
-    }
-
-    fn machine(&mut self, event: ClientEvent) {
-        match event {
+            // The search follows its own query, also through the batches before the last one.
+            ClientEvent::Timeline(notice) => self.timeline_notice(&notice),
+            event if event.answers().is_some() => self.answer(event),
             ClientEvent::Ready => {
                 self.link = Link::Connected;
                 self.encryption.is_server_old = false;
@@ -279,6 +273,16 @@ impl App {
             ClientEvent::Presence(presence) => drop(self.presence.insert(presence.user, presence.state)),
             ClientEvent::Typing(typing) => self.typing(typing),
             ClientEvent::Encryption(event) => self.encryption_event(event),
+            ClientEvent::KeysChanged { with, changes } => self.thread_of(&with).key_changes = changes,
+            ClientEvent::CannotRead { .. } | ClientEvent::Reach { .. } => self.show_readers(&event),
+            ClientEvent::Strict { is_on, .. } => {
+                let sentence = translated("strict", &[("on", is_on.to_string())], sentences::strict(is_on));
+                self.show_notice(sentence);
+            }
+            ClientEvent::Load { is_busy, .. } => self.is_server_busy = is_busy,
+            ClientEvent::Lost(lost) => self.lost(&lost),
+            ClientEvent::BroughtBack { .. } => self.add_loss(&event),
+            ClientEvent::LossEnded { .. } => self.effects.push(Effect::ListLosses),
             _ => {}
         }
     }

@@ -1,8 +1,9 @@
 //! Outputs of the state machine of the full-screen mode.
 
 use iris_client::{
-    Body, ConversationId, FileInfo, MessageNumber, Query, QueryNumber, Reference, Target, TransferNumber,
+    Body, ConversationId, FileInfo, MessageNumber, QueryNumber, Reference, Target, TransferNumber,
 };
+use iris_client_core::Query;
 
 /// Work that the state machine asks its caller to do.
 #[derive(Clone, Debug, PartialEq, Eq)]

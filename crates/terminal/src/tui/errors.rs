@@ -1,6 +1,8 @@
 //! Sentences for refusals and errors, in the user's language.
 
-use iris_client::{ContentError, EncryptionFailure, Refusal, TransferError};
+use iris_client::TransferError;
+use iris_client_core::{ContentError, EncryptionFailure, Failure};
+use iris_types::Refusal;
 
 use crate::words::{find, translated};
 
@@ -9,9 +11,11 @@ pub(super) fn describe_refusal(refusal: Refusal) -> String {
     find(&id, &[]).unwrap_or_else(|| translated(&id, &[], crate::refusal::reason(refusal)))
 }
 
-/// Returns the reason why a message has failed. The client fails some by itself, under codes of the server.
-pub(super) fn describe_failed_send(refusal: Refusal) -> String {
-    ContentError::of_refusal(refusal).map_or_else(|| describe_refusal(refusal), describe_content_error)
+pub(super) fn describe_failed_send(failure: Failure) -> String {
+    match failure {
+        Failure::Refused(refusal) => describe_refusal(refusal),
+        Failure::Content(error) => describe_content_error(error),
+    }
 }
 
 pub(super) fn describe_content_error(error: ContentError) -> String {
@@ -20,7 +24,7 @@ pub(super) fn describe_content_error(error: ContentError) -> String {
 
 pub(super) fn describe_transfer_error(error: &TransferError) -> String {
     let detail = match error {
-        TransferError::Refused(refusal) => return describe_refusal(*refusal),
+        TransferError::Refused(refusal) => return describe_refusal((*refusal).into()),
         TransferError::Unreadable { error, .. } | TransferError::Unwritable { error, .. } => {
             error.to_string()
         }

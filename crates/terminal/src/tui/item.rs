@@ -1,6 +1,7 @@
 //! Describes items of the timeline in one line.
 
-use iris_client::{BodyKind, Change, FileInfo, HookChange, Item, ItemKind, MessageItem, Reference, UserId};
+use iris_client::{BodyKind, FileInfo, HookChange, Item, ItemKind, MessageItem, Reference, UserId};
+use iris_types::Change;
 
 use super::calendar::duration;
 use crate::encryption::without_text;

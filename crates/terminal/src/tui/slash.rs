@@ -1,10 +1,11 @@
 //! Commands that begin with `/`: their list, parser and completion.
 
 use iris_client::{
-    Audience, DeviceId, DeviceLabel, Flags, GroupChange, GroupDescription, GroupTitle, HookName, NewGroup,
-    Policy, Role, SettingsChange, UserId,
+    Audience, DeviceId, DeviceLabel, Flags, GroupDescription, GroupTitle, HookName, NewGroup, Policy, Role,
+    SettingsChange, UserId,
 };
 use iris_client_json::HookCommand;
+use iris_types::GroupChange;
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 
 use crate::encryption;

@@ -9,12 +9,13 @@ mod timeline;
 use std::collections::BTreeMap;
 
 use iris_client::{
-    Anchor, Body, BodyKind, Change, ClientEvent, ConversationId, ConversationSummary, ConversationTitle,
-    DeviceId, Event, Flags, GroupTitle, HistoryEntry, InboxMessage, Item, ItemKind, MembershipStatus,
-    MessageId, MessageItem, MessageNumber, Notice, Outcome, Preview, Query, QueryNumber, Sending, Seq,
-    SettledMessage, Target, TimelineNotice, TimelinePage, Timestamp, UserId, pieces,
+    Anchor, Body, BodyKind, ConversationId, ConversationSummary, ConversationTitle, DeviceId, Flags,
+    GroupTitle, HistoryEntry, InboxMessage, Item, ItemKind, MembershipStatus, MessageId, MessageItem,
+    MessageNumber, Preview, QueryNumber, Sending, Seq, Target, TimelineNotice, TimelinePage, Timestamp,
+    UserId, pieces,
 };
-use iris_types::Offset;
+use iris_client_core::{ClientEvent, Outcome, Query, SettledMessage};
+use iris_types::{Change, Offset};
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
@@ -108,7 +109,7 @@ impl TestScreen {
             }
             _ => {}
         }
-        self.app.event(Event::Machine(event));
+        self.app.event(event);
         self.carry_out();
     }
 
@@ -176,7 +177,7 @@ impl TestScreen {
         let conversation = with.conversation(&user("alice"));
         let changed =
             TimelineNotice::Changed { with: with.clone(), conversation, keys: Vec::new(), gone: Vec::new() };
-        self.app.client_notice(&Notice::Timeline(changed));
+        self.app.event(ClientEvent::Timeline(changed));
     }
 
     fn page(&self, read: &Read) -> TimelinePage {

@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 
 use iris_client::{
-    Body, Change, ChatSummary, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
-    InboxMessage, Item, ItemKind, MembershipStatus, MessageNumber, ReceiptMarkers, Refusal, Seq, Target,
-    Timestamp, UserId,
+    Body, ChatSummary, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
+    InboxMessage, Item, ItemKind, MembershipStatus, MessageNumber, ReceiptMarkers, Seq, Target, Timestamp,
+    UserId,
 };
+use iris_client_core::Failure;
+use iris_types::Change;
 
 use super::item::sentence;
 use super::wrap::one_line;
@@ -67,7 +69,7 @@ pub(super) struct Unsent {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
-    Refused(Refusal, Body),
+    Failed(Failure, Body),
     /// The server had committed the message with this number, and has lost it in a restore.
     Lost(MessageNumber),
 }

@@ -7,19 +7,14 @@ use super::{
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart, PutPrekeys,
     ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, SharedValue, SharedValuePage,
 };
-use crate::files::{CreateFile, FileTicket, OpenFile};
-use crate::hook::{ChangeHook, Hook, HookHash};
 use crate::request::valid;
-use crate::{
-    ConversationId, DeviceId, FileId, HookName, KeyEventNumber, MessageId, Seq, Target, Timestamp, UserId,
-};
+use crate::{ConversationId, DeviceId, KeyEventNumber, Seq, Target, Timestamp, UserId};
 
 const GROUP: ConversationId = ConversationId([7; 16]);
 const NUMBER: KeyEventNumber = KeyEventNumber(3);
-const FILE: FileId = FileId::from_bytes([4; 16]);
 const BYTES: Bytes = Bytes::from_static(&[0x00, 0xff, 0x80]);
 /// SHA-256 of [`BYTES`].
-const HASH: [u8; 32] = [
+pub(crate) const HASH: [u8; 32] = [
     0xf7, 0x42, 0xb9, 0x65, 0xf1, 0x56, 0xc1, 0x03, 0x74, 0xbc, 0x23, 0xae, 0xa9, 0x6e, 0x3a, 0x8a, 0xff,
     0x8f, 0xac, 0xd6, 0xfc, 0x07, 0x9d, 0xef, 0xea, 0xa3, 0x02, 0x19, 0xad, 0x86, 0xf2, 0x11,
 ];
@@ -69,15 +64,6 @@ impl KeyRequest {
             Self::ReadKeyBackup(ReadKeyBackup { conversation: GROUP, up_to: NUMBER, limit: 10 }),
             Self::PutSharedValue(VALUE),
             Self::ReadSharedValues { after: Bytes::from_static(b"name") },
-            Self::CreateFile(CreateFile { target: Target::Group(GROUP), file: FILE, size: 1_500_000 }),
-            Self::OpenFile(OpenFile { target: Target::Group(GROUP), file: FILE }),
-            Self::ChangeHook(ChangeHook {
-                id: MessageId::from_parts(Timestamp(1_767_225_600_000), [9; 10]),
-                group: GROUP,
-                name: valid(HookName::new("CI")),
-                hash: Some(HookHash(HASH)),
-            }),
-            Self::ListHooks { group: GROUP },
         ]
     }
 }
@@ -113,8 +99,6 @@ impl KeyAnswer {
             Self::Prekeys(vec![ClaimedPrekey { device, signed: BYTES, one_time: Some(BYTES) }]),
             Self::KeyBackup(vec![RECORD]),
             Self::SharedValues(SharedValuePage { values: vec![VALUE], more: true }),
-            Self::File(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() })),
-            Self::Hooks(Ok(vec![Hook::new(valid(HookName::new("CI")), valid(UserId::new("bob")), at)])),
         ]
     }
 }

@@ -126,10 +126,6 @@ pub fn decide(
         KeyRequest::PutKeyEvent(_)
         | KeyRequest::PutKeyEventPart(_)
         | KeyRequest::ReadKeyLog(_)
-        | KeyRequest::CreateFile(_)
-        | KeyRequest::OpenFile(_)
-        | KeyRequest::ChangeHook(_)
-        | KeyRequest::ListHooks { .. }
         | KeyRequest::ReadKeyEvent(_) => Err(ErrorCode::WrongState.into()),
     }
 }

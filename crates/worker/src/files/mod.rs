@@ -10,7 +10,6 @@ pub(crate) mod read;
 pub(crate) mod state;
 
 use iris_types::files::{FileGrant, FileRefusal, FileTicket, StoredFile};
-use iris_types::keys::KeyAnswer;
 use iris_types::placement::name_hash;
 use iris_types::request::Answer;
 use iris_types::{Format, UserId};
@@ -37,5 +36,5 @@ fn ticket(cx: &Context, user: &UserId, stored: StoredFile, size: u64, is_upload:
 
 /// Answers a request for a ticket once `chunk` is committed.
 fn answer(cx: &mut Context, caller: &Caller, result: Result<FileTicket, FileRefusal>, chunk: ChunkNumber) {
-    answer_caller(cx, caller, Answer::Keys(KeyAnswer::File(result)), chunk);
+    answer_caller(cx, caller, Answer::FileTicket(result), chunk);
 }

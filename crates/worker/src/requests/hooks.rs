@@ -1,7 +1,6 @@
 //! Lists, adds and removes the webhooks of a group, and turns their posts into notices.
 
 use iris_types::hook::{ChangeHook, Hook, HookHash, HookRefusal, notice_author};
-use iris_types::keys::KeyAnswer;
 use iris_types::request::Answer;
 use iris_types::{ConversationId, ErrorCode, Format, Refusal, Target};
 use iris_vnode::ChunkNumber;
@@ -156,5 +155,5 @@ pub(crate) fn decide_post(
 }
 
 const fn answer(hooks: Result<Vec<Hook>, HookRefusal>) -> Answer {
-    Answer::Keys(KeyAnswer::Hooks(hooks))
+    Answer::Hooks(hooks)
 }

@@ -7,12 +7,9 @@ use iris_vnode::ChunkNumber;
 use crate::answers::refuse;
 use crate::commands::Caller;
 use crate::context::Context;
-use crate::files::create_file::create_file;
-use crate::files::open_file::open_file;
 use crate::key_log::put::{put_key_event, put_key_event_part};
 use crate::key_log::read::{read_key_event, read_key_log};
 use crate::memory::vnodes::Vnodes;
-use crate::requests::hooks::{change_hook, list_hooks};
 
 /// Hands a request about keys to the conversation that it is about.
 pub(crate) fn key_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: KeyRequest) {
@@ -21,10 +18,6 @@ pub(crate) fn key_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller,
         KeyRequest::PutKeyEventPart(put) => put_key_event_part(vnodes, cx, caller, put),
         KeyRequest::ReadKeyLog(read) => read_key_log(vnodes, cx, caller, read),
         KeyRequest::ReadKeyEvent(read) => read_key_event(vnodes, cx, caller, read),
-        KeyRequest::CreateFile(create) => create_file(vnodes, cx, caller, create),
-        KeyRequest::OpenFile(open) => open_file(vnodes, cx, caller, open),
-        KeyRequest::ChangeHook(change) => change_hook(vnodes, cx, caller, change),
-        KeyRequest::ListHooks { group } => list_hooks(vnodes, cx, caller, group),
         // The other requests are commands of a user, and do not arrive here.
         _ => refuse(cx, &caller, ErrorCode::WrongState, ChunkNumber::default()),
     }

@@ -2,7 +2,6 @@
 
 use iris_server_limits::{FILE_PARTS_MAX, UNBOUND_FILE_MS, UNBOUND_FILES_PER_USER_MAX};
 use iris_types::files::{CreateFile, FileGrant, FileRefusal, OpenFile};
-use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::request::{Answer, Request, SendMessage, Sent};
 use iris_types::{ErrorCode, FileId, Policy, RemovedMessage, Target, Timer};
 use iris_vnode::account::{AccountAnswer, AccountCall, FileCall, FileCursor, ListedFile};
@@ -24,11 +23,11 @@ fn direct(name: &str) -> Target {
 }
 
 pub(crate) fn create(target: &Target, number: u8, size: u64) -> Request {
-    Request::Keys(KeyRequest::CreateFile(CreateFile { target: target.clone(), file: file(number), size }))
+    Request::CreateFile(CreateFile { target: target.clone(), file: file(number), size })
 }
 
 pub(crate) fn open(target: &Target, number: u8) -> Request {
-    Request::Keys(KeyRequest::OpenFile(OpenFile { target: target.clone(), file: file(number) }))
+    Request::OpenFile(OpenFile { target: target.clone(), file: file(number) })
 }
 
 pub(crate) fn with_file(send: SendMessage, number: u8) -> SendMessage {
@@ -36,7 +35,7 @@ pub(crate) fn with_file(send: SendMessage, number: u8) -> SendMessage {
 }
 
 pub(crate) fn grant(answer: Answer) -> Result<FileGrant, FileRefusal> {
-    let Answer::Keys(KeyAnswer::File(result)) = answer else { panic!("{answer:?}") };
+    let Answer::FileTicket(result) = answer else { panic!("{answer:?}") };
     result.map(|granted| FileGrant::parse(&granted.ticket).unwrap())
 }
 

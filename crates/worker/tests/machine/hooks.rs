@@ -2,7 +2,6 @@
 
 use iris_server_limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::hook::{ChangeHook, HookHash, HookRefusal, notice_author};
-use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request};
 use iris_types::{ConversationId, ErrorCode, HookName, MessageId, Policy, Refusal, Target, Timer};
 use iris_vnode::account::AccountCall;
@@ -16,11 +15,11 @@ use crate::world::*;
 /// Returns the request to add a webhook whose secret is its name.
 pub(crate) fn addition(id: MessageId, group: ConversationId, name: &str) -> Request {
     let hash = Some(HookHash::of(name));
-    KeyRequest::ChangeHook(ChangeHook { id, group, name: HookName::new(name).unwrap(), hash }).into()
+    Request::ChangeHook(ChangeHook { id, group, name: HookName::new(name).unwrap(), hash })
 }
 
 fn removal(id: MessageId, group: ConversationId, name: &str) -> Request {
-    KeyRequest::ChangeHook(ChangeHook { id, group, name: HookName::new(name).unwrap(), hash: None }).into()
+    Request::ChangeHook(ChangeHook { id, group, name: HookName::new(name).unwrap(), hash: None })
 }
 
 pub(crate) fn post_of(id: MessageId, group: ConversationId, secret: &str, text: &str) -> Post {
@@ -34,8 +33,8 @@ pub(crate) fn command_of(post: Post) -> AdminCommand {
 /// Returns the names of the listed webhooks, or the name of the refusal.
 pub(crate) fn listed(answer: Answer) -> String {
     match answer {
-        Answer::Keys(KeyAnswer::Hooks(Ok(hooks))) => hooks.iter().map(|hook| hook.name.as_str()).collect(),
-        Answer::Keys(KeyAnswer::Hooks(Err(refusal))) => refusal.name().to_owned(),
+        Answer::Hooks(Ok(hooks)) => hooks.iter().map(|hook| hook.name.as_str()).collect(),
+        Answer::Hooks(Err(refusal)) => refusal.name().to_owned(),
         other => refused(other).unwrap().to_string(),
     }
 }
@@ -125,8 +124,8 @@ fn only_admins_change_webhooks_within_the_limits_and_a_retry_changes_nothing() {
     assert_eq!(world.add_hook("a", group, "CI"), "CI");
     let name = HookName::new("CI").unwrap();
     let other = ChangeHook { id: world.id(), group, name, hash: Some(HookHash::of("other")) };
-    assert_eq!(listed(world.ask("a", KeyRequest::ChangeHook(other).into())), HookRefusal::NameTaken.name());
-    assert_eq!(listed(world.ask("b", KeyRequest::ListHooks { group }.into())), "CI");
+    assert_eq!(listed(world.ask("a", Request::ChangeHook(other))), HookRefusal::NameTaken.name());
+    assert_eq!(listed(world.ask("b", Request::ListHooks { group })), "CI");
     let add = addition(world.id(), group, "x");
     let remove = removal(world.id(), group, "x");
     for (request, expected) in [(&add, "CIx"), (&add, "CIx"), (&remove, "CI"), (&add, "CI")] {
@@ -136,7 +135,7 @@ fn only_admins_change_webhooks_within_the_limits_and_a_retry_changes_nothing() {
         world.add_hook("a", group, &number.to_string());
     }
     assert_eq!(world.add_hook("a", group, "y"), HookRefusal::TooMany.name());
-    assert_eq!(listed(world.ask("a", KeyRequest::ListHooks { group }.into())), "CI123456789");
+    assert_eq!(listed(world.ask("a", Request::ListHooks { group })), "CI123456789");
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use iris_types::hook::ChangeHook;
 use iris_types::keys::{KeyRequest, PutKeyEvent, ReadKeyLog};
 use iris_types::limits::KEY_EVENT_PART_BYTES;
+use iris_types::request::Cost;
 use iris_types::request::{
     Answer, BlockUser, CursorCheck, HistoryFrom, ListConversations, MarkRead, ReadHistory, ReadReceipts,
     ReadRoster, RenameDevice, Request, RevokeDevice, SendMessage, SetFlags,
@@ -38,6 +39,8 @@ fn shown(answer: Answer) -> String {
             format!("presence {seen}")
         }
         Answer::Keys(keys) => format!("{:?}", keys.kind()),
+        Answer::FileTicket(_) => "File".to_owned(),
+        Answer::Hooks(_) => "Hooks".to_owned(),
         Answer::Refused { refusal, .. } => refusal.code.to_string(),
     }
 }
@@ -80,7 +83,11 @@ const fn expected(request: &Request) -> &'static str {
         Request::Keys(KeyRequest::PutKeyEventPart(put)) if put.bytes.len() < KEY_EVENT_PART_BYTES => {
             "bad_frame"
         }
-        Request::Keys(_) => "not_member",
+        Request::Keys(_)
+        | Request::CreateFile(_)
+        | Request::OpenFile(_)
+        | Request::ChangeHook(_)
+        | Request::ListHooks { .. } => "not_member",
         // Never answered.
         Request::Typing { .. } => "",
     }
@@ -149,11 +156,12 @@ fn requests(
         let watched = || vec![PresenceTarget { user: user("a"), group }];
         requests.extend([Request::Watch(watched()), Request::ReadPresence(watched())]);
     }
-    requests.extend(KeyRequest::samples().into_iter().map(Request::Keys));
-    requests.extend(KeyRequest::samples().into_iter().filter_map(|sample| about_group(sample, group)));
+    let samples = || Request::samples().into_iter().filter(|sample| sample.properties().cost == Cost::Keys);
+    requests.extend(samples());
+    requests.extend(samples().filter_map(|sample| about_group(sample, group)));
     for request in &mut requests {
         // The id of the sample is too old.
-        if let Request::Keys(KeyRequest::ChangeHook(change)) = request {
+        if let Request::ChangeHook(change) = request {
             change.id = world.id();
         }
     }
@@ -161,12 +169,14 @@ fn requests(
 }
 
 /// Returns a request about a key log or webhooks with `group` as its target. `None` for other requests.
-fn about_group(mut request: KeyRequest, group: ConversationId) -> Option<Request> {
+fn about_group(request: Request, group: ConversationId) -> Option<Request> {
+    let mut request = match request {
+        Request::ChangeHook(change) => return Some(Request::ChangeHook(ChangeHook { group, ..change })),
+        Request::ListHooks { .. } => return Some(Request::ListHooks { group }),
+        Request::Keys(keys) => keys,
+        _ => return None,
+    };
     let target = match &mut request {
-        KeyRequest::ChangeHook(ChangeHook { group: named, .. }) | KeyRequest::ListHooks { group: named } => {
-            *named = group;
-            return Some(request.into());
-        }
         KeyRequest::PutKeyEvent(put) => &mut put.target,
         KeyRequest::PutKeyEventPart(put) => {
             put.bytes = vec![0; KEY_EVENT_PART_BYTES].into();

@@ -10,6 +10,7 @@ use iris_protocol::frame::opcode;
 use iris_protocol::hello::ClientHello;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_protocol::{Capabilities, ClientFrame, Versions};
+use iris_types::files::FileTicket;
 use iris_types::keys::KeyAnswer;
 use iris_types::limits::{FRAME_PAYLOAD_BYTES_MAX, OUTPUT_BYTES_MAX, REQUESTS_IN_FLIGHT_MAX};
 use iris_types::request::{
@@ -245,6 +246,10 @@ fn any_answer(kind: AnswerKind) -> Answer {
         }),
         AnswerKind::Settings => Answer::Settings(Settings::default()),
         AnswerKind::Presence => Answer::Presence(Vec::new()),
+        AnswerKind::FileTicket => {
+            Answer::FileTicket(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() }))
+        }
+        AnswerKind::Hooks => Answer::Hooks(Ok(Vec::new())),
         AnswerKind::Keys(kind) => KeyAnswer::samples()
             .into_iter()
             .find(|answer| answer.kind() == kind)

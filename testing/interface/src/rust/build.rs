@@ -13,6 +13,9 @@ use serde::Deserialize;
 
 use crate::process;
 
+/// The feature of the SDK that only the programs of this repository use. It is no part of the interface.
+const INTERNAL_FEATURE: &str = "internal";
+
 /// The output of `cargo build`, and the graph of the packages.
 pub struct Build {
     source: PathBuf,
@@ -148,7 +151,7 @@ impl Build {
         command.current_dir(&self.source).env("RUSTC_BOOTSTRAP", name);
         command.args(["-Zunstable-options", "--output-format=json", "--document-hidden-items", "--output=-"]);
         command.args(["--crate-type=lib", "--crate-name", name, "--edition", edition]).arg(src_path);
-        for feature in &library.features {
+        for feature in library.features.iter().filter(|feature| *feature != INTERNAL_FEATURE) {
             command.arg(format!("--cfg=feature=\"{feature}\""));
         }
         let mut directories = BTreeSet::new();

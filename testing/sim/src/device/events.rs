@@ -107,9 +107,9 @@ impl World {
             }
             // The checkers demand nothing of such a message, except that all see the same of it.
             Outcome::Accepted => SendFact::Info { message },
-            Outcome::Failed(refusal) => {
+            Outcome::Failed(failure) => {
                 process.counters.refused += 1;
-                SendFact::Fail { message, code: refusal.code as u16 }
+                SendFact::Fail { message, code: failure.to_released().code as u16 }
             }
         };
         self.recorder.fact(device, incarnation, Fact::Send(fact));

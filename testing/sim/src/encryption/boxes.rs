@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_client_core::{Notice, Outcome, SettledMessage};
+use iris_client_core::{ClientEvent, Outcome, SettledMessage};
 use iris_e2ee::{KeyBackup, UserKeyPair};
 use iris_types::{KeyEventNumber, UserId};
 
@@ -24,8 +24,8 @@ const ABSENCES: [u64; 3] = [31, 50, 400];
 const AWAY_MS: u64 = 25_000;
 
 impl Scenario {
-    pub(crate) fn note_reach(&mut self, index: usize, notice: &Notice) {
-        if let Notice::Reach { number, without_keys, first_keys, .. } = notice {
+    pub(crate) fn note_reach(&mut self, index: usize, notice: &ClientEvent) {
+        if let ClientEvent::Reach { number, without_keys, first_keys, .. } = notice {
             // Invitation keys have an invariant of their own.
             let users = without_keys.iter().chain(first_keys.iter().map(|key| &key.user));
             self.promises.named.insert((index, *number), users.cloned().collect());

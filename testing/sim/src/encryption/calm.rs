@@ -2,7 +2,7 @@
 //! mark, each reset causes one line in a chat, and every text of a lost device is marked. `events.rs` reports the alarms.
 
 use iris_client_core::{
-    ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange, Notice,
+    ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange,
     WaitReason,
 };
 use iris_e2ee::{DeviceKey, ListMark};
@@ -16,8 +16,8 @@ use crate::device::user_name;
 use crate::world::World;
 
 impl World {
-    pub(crate) fn note_key_changes(&mut self, index: usize, notice: &Notice) {
-        if let Notice::KeysChanged { with, changes, .. } = notice {
+    pub(crate) fn note_key_changes(&mut self, index: usize, notice: &ClientEvent) {
+        if let ClientEvent::KeysChanged { with, changes, .. } = notice {
             let conversation = with.conversation(&self.devices[index].user);
             self.encryption.calm.lines.insert((index, conversation), changes.clone());
         }

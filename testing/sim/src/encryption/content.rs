@@ -11,7 +11,7 @@ use iris_client_core::{
     UnsentMessage,
 };
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
-use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Refusal, Seq, Target};
+use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Seq, Target};
 
 use super::Scenario;
 use super::deletions::deleted_by;
@@ -30,7 +30,7 @@ impl Scenario {
 
     /// Returns `true` if the written change `number` may end with this refusal on the device `index`, because its target is
     /// gone.
-    pub(super) fn may_lack_target(&self, index: usize, number: usize, refusal: Refusal) -> bool {
+    pub(super) fn may_lack_target(&self, index: usize, number: usize, error: ContentError) -> bool {
         let is_gone = |target: &usize| {
             let is_target = |id: MessageId| self.messages.number(id) == Some(*target);
             // A crash can lose a text before it is stored. A restore loses it until its author repeats it.
@@ -40,8 +40,7 @@ impl Scenario {
                 // A copy of an outbox has no id for an outbox number that the original has sent.
                 || self.devices[index].is_copy && self.messages.written[number].is_copied
         };
-        ContentError::of_refusal(refusal) == Some(ContentError::UnknownMessage)
-            && self.contents.targets.get(&number).is_some_and(is_gone)
+        error == ContentError::UnknownMessage && self.contents.targets.get(&number).is_some_and(is_gone)
     }
 
     /// Returns `true` if a device has sent by itself a deletion of a message that a user had deleted.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_client_core::{Content, Notice, Reference};
+use iris_client_core::{ClientEvent, Content, Reference};
 use iris_types::{BodyKind, MessageId};
 
 use super::messages::Sighting;
@@ -25,18 +25,18 @@ fn version_of(id: MessageId, content: &Content) -> Option<(MessageId, &str)> {
 
 impl Scenario {
     /// Records the deletions that a device announces, and checks the texts in its notices.
-    pub(crate) fn check_content_notice(&mut self, index: usize, notice: &Notice) {
+    pub(crate) fn check_content_notice(&mut self, index: usize, notice: &ClientEvent) {
         match notice {
-            Notice::Changed { id, content, .. } => {
+            ClientEvent::Changed { id, content, .. } => {
                 self.contents.announced.extend(deleted_by(content).map(|deleted| (index, deleted)));
                 if let Some((edited, _)) = version_of(*id, content) {
                     self.check_not_deleted(index, edited);
                 }
             }
-            Notice::Repeated { entry, .. } if entry.body.as_text().is_some() => {
+            ClientEvent::Repeated { entry, .. } if entry.body.as_text().is_some() => {
                 self.check_not_deleted(index, entry.id);
             }
-            Notice::Lost(lost) if self.choices.has_content => {
+            ClientEvent::Lost(lost) if self.choices.has_content => {
                 self.problems
                     .add(Check::T1, format!("d{index} reports {lost:?}, although no reader has changed"));
             }

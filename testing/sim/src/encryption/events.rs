@@ -1,8 +1,8 @@
 //! Handles the outputs of a client core, and checks E1 for each message that it shows.
 
 use iris_client_core::{
-    Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Outcome,
-    Query, SettledMessage, StoreOperation, WaitReason,
+    Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Failure,
+    Outcome, Query, SettledMessage, StoreOperation, WaitReason,
 };
 use iris_types::{Body, BodyKind, ErrorCode, GroupChange, InboxMessage, Refusal, Target};
 
@@ -219,12 +219,13 @@ impl World {
                 scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));
                 true
             }
-            Outcome::Failed(refusal) => match refusal.code {
+            Outcome::Failed(Failure::Refused(refusal)) => match refusal.code {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
-                _ => scenario.may_lack_target(index, number, refusal),
+                _ => false,
             },
+            Outcome::Failed(Failure::Content(error)) => scenario.may_lack_target(index, number, error),
         };
         if !is_excused && !scenario.attacker.is_active {
             scenario

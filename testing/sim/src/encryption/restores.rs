@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice, Query};
+use iris_client_core::{ClientCore, ClientEvent, EncryptionQuery, LossCause, Query};
 use iris_store_local::SimDisk;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::{Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Seq, UserId};
@@ -137,7 +137,7 @@ impl World {
             }
             let losses = self.devices[written.device].core.iter().flat_map(ClientCore::losses);
             let mut reports =
-                losses.filter_map(|it| if let Notice::Lost(lost) = it { Some(lost) } else { None });
+                losses.filter_map(|it| if let ClientEvent::Lost(lost) = it { Some(lost) } else { None });
             let report = reports.find(|lost| lost.id == message.id);
             let has_text = report
                 .as_ref()

@@ -5,7 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{Anchor, Content, Item, ItemKind, Notice, Reference, TimelineNotice, TimelineQuery};
+use iris_client_core::{
+    Anchor, ClientEvent, Content, Item, ItemKind, Reference, TimelineNotice, TimelineQuery,
+};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::{ConversationId, MessageId, Seq, UserId};
 
@@ -49,8 +51,8 @@ fn line_of(item: &Item) -> Line {
 }
 
 impl Scenario {
-    pub(crate) fn note_page(&mut self, index: usize, notice: &Notice) {
-        if let Notice::Timeline(TimelineNotice::Page { page, .. }) = notice {
+    pub(crate) fn note_page(&mut self, index: usize, notice: &ClientEvent) {
+        if let ClientEvent::Timeline(TimelineNotice::Page { page, .. }) = notice {
             self.contents.pages.insert((index, page.conversation), page.clone());
         }
     }

@@ -70,6 +70,8 @@ impl World {
             }
             Answer::Keys(answer) => self.encryption.observe_key_answer(answer),
             Answer::Attached(_)
+            | Answer::FileTicket(_)
+            | Answer::Hooks(_)
             | Answer::Queued(_)
             | Answer::Conversations(_)
             | Answer::Devices(_)

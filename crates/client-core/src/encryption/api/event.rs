@@ -164,3 +164,26 @@ pub enum EncryptionFailure {
     #[error("you have yet to confirm who belongs in this group: look at its members and admit them first")]
     Unconfirmed,
 }
+
+impl EncryptionFailure {
+    /// Returns the name that this failure has in JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::WrongCode => "wrong_code",
+            Self::WrongRecoveryKey => "wrong_recovery_key",
+            Self::NoRecoveryKey => "no_recovery_key",
+            Self::HasRecoveryKey => "has_recovery_key",
+            Self::NotApproved => "not_approved",
+            Self::NoSuchDevice => "no_such_device",
+            Self::TooManyDevices => "too_many_devices",
+            Self::DeviceListUnusable => "device_list_unusable",
+            Self::NoKeys => "no_keys",
+            Self::SafetyNumberChanged => "safety_number_changed",
+            Self::AlreadyEncrypted => "already_encrypted",
+            Self::NotMember => "not_member",
+            Self::KeysUnavailable => "keys_unavailable",
+            Self::Unconfirmed => "unconfirmed",
+        }
+    }
+}

@@ -8,4 +8,6 @@ mod state;
 pub use config::{EncryptionConfig, IdentityChanges};
 pub use event::{Alarm, DecryptedNumber, EncryptionEvent, EncryptionFailure, WaitReason};
 pub use query::EncryptionQuery;
-pub use state::{Contact, ConversationEncryption, DeviceState, EncryptionStatus, OwnDevice, Trust};
+pub use state::{
+    Contact, ConversationEncryption, DeviceState, EncryptionStatus, FirstKey, KeyChange, OwnDevice, Trust,
+};

@@ -42,7 +42,7 @@ pub enum EncryptionQuery {
     /// Ends with [`crate::EncryptionEvent::Conversation`].
     Conversation { with: Target },
     /// Stores the user's choice to write plain text in a conversation that is not encrypted, or withdraws it. Withdrawing
-    /// also lets a group's encryption begin although some members cannot read it: see [`crate::Notice::CannotRead`].
+    /// also lets a group's encryption begin although some members cannot read it: see [`crate::ClientEvent::CannotRead`].
     AllowPlainText { with: Target, is_allowed: bool },
     /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted. For an unconfirmed
     /// user, it confirms all whom the last answer to [`Self::Conversation`] has listed as such.

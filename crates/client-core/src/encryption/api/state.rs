@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use iris_types::{DeviceId, DeviceSummary, Seq, Target, UserId};
+use iris_types::{DeviceId, DeviceSummary, Seq, Target, Timestamp, UserId};
 
 /// Ability of this device to encrypt and decrypt. Unless it is `Ready`, messages wait in the outbox and at the server.
 #[derive(Clone, PartialEq, Eq)]
@@ -105,4 +105,39 @@ pub struct ConversationEncryption {
     pub confirmed_by: Option<UserId>,
     /// Number of received messages that wait for their keys.
     pub undecrypted: u64,
+}
+
+/// A member who has not signed in yet, and for whom messages are encrypted to an invitation key. Whoever has invited the
+/// member or runs the server may be able to read them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FirstKey {
+    pub user: UserId,
+    /// `true` if the server says that it has the key's secret. Nothing proves the opposite.
+    pub is_held_by_server: bool,
+}
+
+impl FirstKey {
+    #[must_use]
+    pub const fn new(user: UserId, is_held_by_server: bool) -> Self {
+        Self { user, is_held_by_server }
+    }
+}
+
+/// The place of the line that says that a user's keys have changed. It stands before the first message that is later than both
+/// `after` and `at`, or else at the end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct KeyChange {
+    /// A member, a former member, or this device's own user.
+    pub user: UserId,
+    pub at: Timestamp,
+    pub after: Seq,
+}
+
+impl KeyChange {
+    #[must_use]
+    pub const fn new(user: UserId, at: Timestamp, after: Seq) -> Self {
+        Self { user, at, after }
+    }
 }

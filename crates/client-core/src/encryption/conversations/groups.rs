@@ -188,8 +188,12 @@ impl Conversation {
         };
         for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
             if !first_keys.is_empty() {
-                let notice = crate::Notice::first_keys(query, self.target.clone(), first_keys.clone());
-                w.cx.outputs.push(crate::Output::Notice(notice));
+                let notice = crate::ClientEvent::FirstKeys {
+                    query,
+                    with: self.target.clone(),
+                    first_keys: first_keys.clone(),
+                };
+                w.cx.outputs.event(notice);
             }
             w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
         }

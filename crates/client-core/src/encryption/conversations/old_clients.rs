@@ -12,7 +12,7 @@ use super::halt::{Halt, Step};
 use super::state::roster::Roster;
 use super::state::{Conversation, Work};
 use crate::encryption::users::Moment;
-use crate::{Notice, Output, WaitReason};
+use crate::{ClientEvent, Output, WaitReason};
 
 impl Conversation {
     /// Halts if the first MLS group of a group would shut out a member, or a user who is or is being invited. Device lists
@@ -46,9 +46,12 @@ impl Conversation {
     ) {
         let users: Vec<UserId> = users.filter(|user| w.users.lacks_encryption(user)).cloned().collect();
         if users != self.old_clients.reported && !users.is_empty() {
-            let notice =
-                Notice::cannot_read(self.target.clone(), users.clone(), self.leaves_out_old_clients(w));
-            w.cx.outputs.push(Output::Notice(notice));
+            let notice = ClientEvent::CannotRead {
+                with: self.target.clone(),
+                users: users.clone(),
+                is_encrypted: self.leaves_out_old_clients(w),
+            };
+            w.cx.outputs.event(notice);
         }
         self.old_clients.reported = users;
     }

@@ -11,7 +11,7 @@ use super::apply::lists_of;
 use super::state::resets::{Identity, Resets, Unstored};
 use super::state::{Conversation, Work};
 use crate::encryption::users::Users;
-use crate::{KeyChange, Notice, Output};
+use crate::{ClientEvent, KeyChange, Output};
 
 /// The stand-in for keys that have belonged to no identity, such as a false invitation key.
 const NO_IDENTITY: Identity = [0; 16];
@@ -104,7 +104,8 @@ impl Conversation {
         let changes: Vec<KeyChange> =
             users.into_iter().flat_map(|user| self.resets.of(w.users, user)).collect();
         if changes != self.resets.unstored.reported {
-            w.cx.outputs.push(Output::Notice(Notice::keys_changed(self.target.clone(), changes.clone())));
+            w.cx.outputs
+                .event(ClientEvent::KeysChanged { with: self.target.clone(), changes: changes.clone() });
             self.resets.unstored.reported = changes;
         }
     }

@@ -102,7 +102,7 @@ impl ClientCore {
             if unsent.body.kind() != BodyKind::DRAFT {
                 return Outbound::Plain;
             }
-            self.fail(number, ContentError::NotEncrypted.refusal());
+            self.fail(number, ContentError::NotEncrypted);
             return Outbound::Held;
         }
         // The message has got a new id, and would overtake the generations of those behind it. A re-key has them refused.
@@ -268,7 +268,7 @@ impl ClientCore {
         let id = unsent.to.conversation(&self.config.user);
         let conversation = self.conversation_keys().and_then(|keys| keys.all.get(&id));
         if let Some(notice) = conversation.and_then(|it| it.boxes.notice(unsent.number, &unsent.to, named)) {
-            self.outputs.push(Output::Notice(notice));
+            self.outputs.event(notice);
         }
     }
 

@@ -13,7 +13,7 @@ use super::strict_setting::{PREFIX, SETTING, STORED};
 use super::{Change, Users};
 use crate::encryption::context::Context;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientCore, ClientEvent, Notice, Output, QueryError, QueryNumber, StoreOperation};
+use crate::{ClientCore, ClientEvent, Output, QueryError, QueryNumber, StoreOperation};
 
 impl Users {
     /// Returns `true` if the user has asked for the strict behaviour on this device.
@@ -81,14 +81,14 @@ impl ClientCore {
         self.ask_strict()
     }
 
-    /// Requests [`Notice::Strict`]. Ends with [`ClientEvent::Done`] after that, also without a connection.
+    /// Requests [`ClientEvent::Strict`]. Ends with [`ClientEvent::Done`] after that, also without a connection.
     ///
     /// # Errors
     /// [`QueryError::NoEncryption`] if the client does not encrypt.
     pub fn ask_strict(&mut self) -> Result<QueryNumber, QueryError> {
         let is_on = self.encryption.as_ref().ok_or(QueryError::NoEncryption)?.users.is_strict();
         let query = self.queries.number();
-        self.outputs.push(Output::Notice(Notice::strict(query, is_on)));
+        self.outputs.event(ClientEvent::Strict { query, is_on });
         self.outputs.then(AfterStored::Event(ClientEvent::Done { query }));
         Ok(query)
     }

@@ -4,14 +4,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
-use iris_client::{
-    Client, ClientError, ClientEvent, EncryptionEvent, EncryptionStatus, Event, Events, MessageNumber,
-    Outcome,
-};
+use iris_client::event::{EncryptionStatus, Event, Failure};
+use iris_client::{Client, ClientError, Events, MessageNumber};
 use iris_edge::IndicatorCounts;
 use iris_server_files::wall;
 use iris_server_limits::SEND_ANSWER_TARGET_MS;
-use iris_types::UserId;
+use iris_types::{Refusal, UserId};
 use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep_until};
 
 const ANSWER_TARGET: Duration = Duration::from_millis(SEND_ANSWER_TARGET_MS);
@@ -70,8 +68,8 @@ impl Rounds {
             tokio::select! {
                 biased;
                 () = sleep_until(deadline.unwrap_or_else(Instant::now)), if deadline.is_some() => self.end_round(),
-                event = of_sender.next() => self.handle_sender(usable(event)?),
-                event = of_recipient.next() => self.handle_recipient(usable(event)?),
+                event = of_sender.recv() => self.handle_sender(usable(event)?),
+                event = of_recipient.recv() => self.handle_recipient(usable(event)?),
                 _ = ticks.tick(), if deadline.is_none() => self.begin_round().await?,
             }
             if self.current.as_ref().is_some_and(|round| round.is_accepted && round.delivery_ms.is_some()) {
@@ -99,31 +97,27 @@ impl Rounds {
         Ok(())
     }
 
-    fn handle_sender(&mut self, event: Option<ClientEvent>) {
-        let (number, refusal) = match event {
-            Some(ClientEvent::Queued { number, .. }) => (number, None),
-            Some(ClientEvent::Settled(settled)) => match settled.outcome {
-                Outcome::Sent { .. } | Outcome::Accepted => (settled.number, None),
-                Outcome::Failed(refusal) => (settled.number, Some(refusal)),
-            },
+    fn handle_sender(&mut self, event: Option<Event>) {
+        let (number, failure) = match event {
+            Some(
+                Event::Queued { number, .. } | Event::Sent { number, .. } | Event::Accepted { number, .. },
+            ) => (number, None),
+            Some(Event::SendFailed { number, failure, .. }) => (number, Some(failure)),
             _ => return,
         };
         if self.unanswered.take_if(|unanswered| *unanswered == number).is_none() {
             return;
         }
-        if let Some(refusal) = refusal {
-            tracing::warn!("the server has refused a message: {refusal}");
+        if let Some(failure) = failure {
+            tracing::warn!("the server has refused a message: {}", failure.name());
             self.end_round();
         } else if let Some(round) = &mut self.current {
             round.is_accepted = true;
         }
     }
 
-    fn handle_recipient(&mut self, event: Option<ClientEvent>) {
-        if let Some(
-            ClientEvent::Message { message, .. }
-            | ClientEvent::Encryption(EncryptionEvent::Decrypted { message, .. }),
-        ) = event
+    fn handle_recipient(&mut self, event: Option<Event>) {
+        if let Some(Event::Message { message, .. } | Event::Decrypted { message, .. }) = event
             && let Some(round) = &mut self.current
             && message.body.as_text() == Some(round.text.as_str())
         {
@@ -163,23 +157,27 @@ impl Rounds {
 }
 
 /// Logs the troubles that a client reports, and returns its other events. Fails if the client cannot go on.
-fn usable(event: Option<Event>) -> Result<Option<ClientEvent>> {
+fn usable(event: Option<Event>) -> Result<Option<Event>> {
     match event {
         None | Some(Event::Panicked) => bail!("a client of the probe has stopped"),
-        Some(Event::DatabaseFailed(error)) => bail!("cannot use --state: {error}"),
-        Some(Event::Machine(ClientEvent::Stopped(refusal))) => {
-            bail!("the server refuses the probe: {}", refusal.reason().unwrap_or(refusal.code.name()))
-        }
-        Some(Event::Machine(ClientEvent::Encryption(EncryptionEvent::Status(
+        Some(Event::DatabaseFailed { error, .. }) => bail!("cannot use --state: {error}"),
+        Some(Event::Stopped { failure, .. }) => bail!("the server refuses the probe: {}", reason(failure)),
+        Some(Event::EncryptionStatus(
             EncryptionStatus::WaitingForApproval { .. } | EncryptionStatus::Removed { .. },
-        )))) => bail!(
+        )) => bail!(
             "--state lacks the keys of these users: give the former directory, or a new --sender and --recipient"
         ),
-        Some(Event::Machine(ClientEvent::Encryption(EncryptionEvent::SendWaits { reason, .. }))) => {
-            tracing::warn!("a message waits: {reason}");
-        }
-        Some(Event::ConnectFailed(error)) => tracing::warn!("{error}"),
-        Some(Event::Machine(event)) => return Ok(Some(event)),
+        Some(Event::SendWaits { reason, .. }) => tracing::warn!("a message waits: {reason}"),
+        Some(Event::ConnectFailed { error, .. }) => tracing::warn!("{error}"),
+        Some(event) => return Ok(Some(event)),
     }
     Ok(None)
+}
+
+/// Returns the explanation of a refusal that has one, or else the name of the failure.
+fn reason(failure: Failure) -> &'static str {
+    match failure {
+        Failure::Refused { code, .. } => Refusal::new(code).reason().unwrap_or(code.name()),
+        _ => failure.name(),
+    }
 }

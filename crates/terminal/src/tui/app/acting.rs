@@ -1,6 +1,8 @@
 //! Sends the text of the input line, or executes the command in it.
 
-use iris_client::{ConversationId, Draft, EncryptionQuery, Flags, GroupChange, Query, Role, Target};
+use iris_client::{ConversationId, Flags, Role, Target};
+use iris_client_core::{Draft, EncryptionQuery, Query};
+use iris_types::GroupChange;
 use iris_types::request::{BlockUser, Request, SetFlags};
 
 use super::super::effect::{Effect, Purpose};

@@ -1,6 +1,8 @@
 //! Handles the answers to queries.
 
-use iris_client::{ClientEvent, ConversationId, ConversationSummary, ReceiptPage, Refusal, Seq, Target};
+use iris_client::{ConversationId, ConversationSummary, ReceiptPage, Seq, Target};
+use iris_client_core::ClientEvent;
+use iris_types::Refusal;
 
 use super::super::effect::Purpose;
 use super::super::errors::describe_refusal;

@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_client::{
-    Contact, ConversationId, DeviceId, DeviceState, EncryptionEvent, EncryptionQuery, EncryptionStatus,
-    MessageNumber, Notice, Target, WaitReason,
-};
+use iris_client::{Contact, ConversationId, DeviceId, DeviceState, MessageNumber, Target};
+use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, EncryptionStatus, WaitReason};
 use iris_types::limits::SCREEN_WARNINGS_MAX;
 
 use super::super::effect::{Effect, Purpose};
@@ -14,7 +12,7 @@ use super::super::panel::Panel;
 use super::super::thread::{Protection, Thread};
 use super::App;
 use crate::encryption::{self, Action, Command};
-use crate::words::{t, translated};
+use crate::words::t;
 
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]
@@ -102,19 +100,9 @@ impl App {
         }
     }
 
-    pub(crate) fn client_notice(&mut self, notice: &Notice) {
-        if let Notice::KeysChanged { with, changes, .. } = notice {
-            let thread = self.threads.entry(with.conversation(&self.me));
-            thread.or_insert_with(|| Thread::new(with.clone())).key_changes.clone_from(changes);
-        } else if let Notice::Timeline(notice) = notice {
-            self.timeline_notice(notice);
-        } else if let Notice::Strict { is_on, .. } = notice {
-            self.show_notice(translated("strict", &[("on", is_on.to_string())], notice));
-        } else if let Notice::Load { is_busy, .. } = notice {
-            self.is_server_busy = *is_busy;
-        }
-        self.loss_notice(notice);
-        if let Some((with, words)) = encryption::notice(notice)
+    /// Puts the members who may not read a conversation into its banner, unless the user has seen the same sentences.
+    pub(super) fn show_readers(&mut self, event: &ClientEvent) {
+        if let Some((with, words)) = encryption::readers(event)
             && self.encryption.told.insert(with.clone(), words.clone()).as_ref() != Some(&words)
         {
             self.encryption.old_clients.insert(with.clone(), words);

@@ -1,8 +1,8 @@
 //! Shows what a restore of the server has lost.
 
-use iris_client::{LostMessage, Notice};
+use iris_client::LostMessage;
+use iris_client_core::{ClientEvent, sentences};
 
-use super::super::effect::Effect;
 use super::super::thread::{Cause, Unsent};
 use super::App;
 use crate::losses;
@@ -10,27 +10,21 @@ use crate::words::{t, translated};
 
 impl App {
     /// Replaces the lost messages and the members who were brought back by those that the client has listed.
-    pub(crate) fn set_losses(&mut self, notices: &[Notice]) {
+    pub(crate) fn set_losses(&mut self, listed: &[ClientEvent]) {
         self.brought_back.clear();
         for thread in self.threads.values_mut() {
             thread.unsent.retain(|unsent| !unsent.is_lost());
         }
-        for notice in notices {
-            self.add_loss(notice);
+        for loss in listed {
+            self.add_loss(loss);
         }
     }
 
-    /// Processes a notice if it is about a restore.
-    pub(super) fn loss_notice(&mut self, notice: &Notice) {
-        self.add_loss(notice);
-        match notice {
-            Notice::Lost(lost) => {
-                let title = self.thread_of(&lost.to).title.clone();
-                self.show_error(t!("lost-in", title = title));
-            }
-            Notice::LossEnded { .. } => self.effects.push(Effect::ListLosses),
-            _ => {}
-        }
+    /// Adds a lost message to its conversation, and tells the user.
+    pub(super) fn lost(&mut self, lost: &LostMessage) {
+        self.add_lost(lost);
+        let title = self.thread_of(&lost.to).title.clone();
+        self.show_error(t!("lost-in", title = title));
     }
 
     /// Returns the sentences about the losses in the open conversation.
@@ -43,13 +37,14 @@ impl App {
         sentences
     }
 
-    fn add_loss(&mut self, notice: &Notice) {
-        match notice {
-            Notice::Lost(lost) => self.add_lost(lost),
-            Notice::BroughtBack { group, user, is_encrypted, .. } => {
+    pub(super) fn add_loss(&mut self, loss: &ClientEvent) {
+        match loss {
+            ClientEvent::Lost(lost) => self.add_lost(lost),
+            ClientEvent::BroughtBack { group, user, is_encrypted, .. } => {
                 let arguments = [("user", user.to_string()), ("is_encrypted", is_encrypted.to_string())];
-                self.brought_back
-                    .insert((*group, format!("{}.", translated("brought-back", &arguments, notice))));
+                let english = sentences::brought_back(user, *is_encrypted);
+                let sentence = translated("brought-back", &arguments, english);
+                self.brought_back.insert((*group, format!("{sentence}.")));
             }
             _ => {}
         }
@@ -58,7 +53,7 @@ impl App {
     fn add_lost(&mut self, lost: &LostMessage) {
         let cause = Cause::Lost(lost.number);
         let thread = self.thread_of(&lost.to);
-        // The list may have had the message before its notice came.
+        // The list may have had the message before its event came.
         if thread.unsent.iter().all(|other| other.cause != cause) {
             thread.unsent.push(Unsent { text: losses::text(lost).to_owned(), at: lost.sent_at, cause });
         }

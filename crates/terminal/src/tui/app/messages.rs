@@ -1,6 +1,7 @@
 //! Chooses a message, and answers, edits, deletes, forwards or saves it.
 
-use iris_client::{Anchor, Draft, Item, MessageItem, Reference};
+use iris_client::{Anchor, Item, MessageItem, Reference};
+use iris_client_core::Draft;
 use ratatui::crossterm::event::KeyCode;
 
 use super::super::effect::Effect;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use iris_client::{PresenceTarget, Request, UserId};
+use iris_client::{PresenceTarget, UserId};
 use iris_types::limits::WATCHED_MAX;
+use iris_types::request::Request;
 
 use super::super::effect::Purpose;
 use super::App;

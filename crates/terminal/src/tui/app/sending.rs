@@ -1,9 +1,7 @@
 //! Sends messages, and keeps those that have failed.
 
-use iris_client::{
-    Body, ContentError, ConversationId, Draft, MembershipStatus, MessageNumber, Outcome, Reference,
-    SettledMessage, Target,
-};
+use iris_client::{Body, ConversationId, MembershipStatus, MessageNumber, Reference, Target};
+use iris_client_core::{ContentError, Draft, Outcome, SettledMessage};
 
 use super::super::effect::{Effect, Outgoing};
 use super::super::errors::{describe_content_error, describe_failed_send};
@@ -107,12 +105,12 @@ impl App {
             (Outcome::Sent { .. }, _) => {}
             // Only a script that has used the same state directory sends best-effort messages.
             (Outcome::Accepted, _) => self.show_notice(t!("accepted")),
-            (Outcome::Failed(refusal), Some(Outgoing { body, text: Some(text), .. })) => {
-                thread.unsent.push(Unsent { text, at, cause: Cause::Refused(refusal, body) });
-                self.show_error(t!("not-sent", reason = describe_failed_send(refusal)));
+            (Outcome::Failed(failure), Some(Outgoing { body, text: Some(text), .. })) => {
+                thread.unsent.push(Unsent { text, at, cause: Cause::Failed(failure, body) });
+                self.show_error(t!("not-sent", reason = describe_failed_send(failure)));
             }
-            (Outcome::Failed(refusal), _) => {
-                let error = t!("not-sent-to", title = thread.title, reason = describe_failed_send(refusal));
+            (Outcome::Failed(failure), _) => {
+                let error = t!("not-sent-to", title = thread.title, reason = describe_failed_send(failure));
                 self.show_error(error);
             }
         }
@@ -126,7 +124,7 @@ impl App {
             self.show_notice(t!("nothing-failed"));
         }
         self.effects.extend(unsent.into_iter().map(|Unsent { text, cause, .. }| match cause {
-            Cause::Refused(_, body) => Effect::Send(Outgoing { to: to.clone(), body, text: Some(text) }),
+            Cause::Failed(_, body) => Effect::Send(Outgoing { to: to.clone(), body, text: Some(text) }),
             Cause::Lost(number) => Effect::SendAgain(number),
         }));
     }

@@ -67,7 +67,7 @@ fn hook_notice_lines(label: &str, text: &str, columns: usize) -> Vec<Line<'stati
 
 pub(super) fn unsent_lines(app: &App, unsent: &Unsent, columns: usize) -> Vec<Line<'static>> {
     let reason = match &unsent.cause {
-        Cause::Refused(refusal, _) => describe_failed_send(*refusal),
+        Cause::Failed(failure, _) => describe_failed_send(*failure),
         Cause::Lost(_) => t!("lost-by-server"),
     };
     let pieces = vec![(unsent.text.clone(), Style::new()), (format!(" ✗ {reason}"), Style::new().red())];

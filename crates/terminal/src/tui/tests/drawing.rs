@@ -225,7 +225,7 @@ fn help_names_every_command() {
 fn busy_server_is_shown_from_level_4() {
     let mut screen = open_bob(80, 24);
     for (level, is_shown) in [(3, false), (4, true), (5, true), (0, false)] {
-        screen.app.client_notice(&iris_client::Notice::load(level));
+        screen.app.event(ClientEvent::Load { level, is_busy: level >= 4 });
         assert_eq!(screen.shows("The server is busy. Your messages will be sent."), is_shown, "{level}");
     }
 }

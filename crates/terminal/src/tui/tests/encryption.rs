@@ -1,8 +1,8 @@
 //! Tests of what the screen shows about encryption.
 
-use iris_client::{
-    Alarm, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
-    WaitReason,
+use iris_client::ConversationEncryption;
+use iris_client_core::{
+    Alarm, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, WaitReason,
 };
 
 use super::*;
@@ -93,7 +93,7 @@ fn reset_is_one_line_in_the_chat_and_no_warning() {
     screen.tell_keys(EncryptionEvent::MembersConfirmed { group: direct("bob"), by: user("mallory") });
     screen.tell_keys(EncryptionEvent::IdentityChanged { user: user("bob"), blocks_sending: false });
     let change = iris_client::KeyChange::new(user("bob"), Timestamp(0), Seq(1));
-    screen.app.client_notice(&iris_client::Notice::keys_changed(user("bob").into(), vec![change]));
+    screen.app.event(ClientEvent::KeysChanged { with: user("bob").into(), changes: vec![change] });
     assert!(screen.shows("bob's keys have changed"));
     assert!(!screen.shows("mallory") && !screen.shows("/dismiss"));
 }
@@ -133,7 +133,7 @@ fn alarm_stays_until_it_is_dismissed_and_a_wait_until_the_message_is_sent() {
 #[test]
 fn old_server_is_named_until_the_next_connection() {
     let mut screen = TestScreen::with_bob(Vec::new());
-    screen.tell(ClientEvent::Refused(iris_client::ErrorCode::UnknownOpcode.into()));
+    screen.tell(ClientEvent::Refused(iris_types::ErrorCode::UnknownOpcode.into()));
     screen.key(KeyCode::Char('x'));
     assert!(screen.shows("server is too old") && screen.shows("/plain on") && screen.shows("● connected"));
     screen.tell(ClientEvent::Ready);
@@ -144,7 +144,11 @@ fn old_server_is_named_until_the_next_connection() {
 fn old_client_is_named_in_its_conversation_until_that_is_encrypted() {
     let mut screen = TestScreen::with_bob(Vec::new());
     let with = Target::from(user("bob"));
-    screen.app.client_notice(&iris_client::Notice::cannot_read(with.clone(), vec![user("bob")], false));
+    screen.app.event(ClientEvent::CannotRead {
+        with: with.clone(),
+        users: vec![user("bob")],
+        is_encrypted: false,
+    });
     screen.line("/to carol");
     assert!(!screen.shows("cannot read"));
     screen.line("/to bob");

@@ -1,7 +1,8 @@
 //! Tests of the effects that key presses and events have.
 
-use iris_client::{ConversationState, ErrorCode, GroupChange, ReceiptPage, Refusal};
+use iris_client::{ConversationState, ReceiptPage};
 use iris_types::request::{MarkRead, Request};
+use iris_types::{ErrorCode, GroupChange};
 
 use super::*;
 
@@ -66,7 +67,7 @@ fn a_message_that_is_refused_can_be_sent_again() {
     screen.line("hello");
     let (number, to, body) = screen.sends[0].clone();
     assert_eq!((to.clone(), body.as_text()), (user("bob").into(), Some("hello")));
-    let refused = Outcome::Failed(Refusal::from(ErrorCode::NotAccepted));
+    let refused = Outcome::Failed(ErrorCode::NotAccepted.into());
     screen.tell(settled(number, to, refused));
     assert!(screen.shows("hello ✗ this person") && screen.shows("/resend"));
     screen.line("/resend");

@@ -1,6 +1,7 @@
 //! Tests of scrolling, search, and the commands about messages.
 
-use iris_client::{Draft, Hit, Quote, QuoteState, Reaction, Reference, SearchBatch};
+use iris_client::{Hit, Quote, QuoteState, Reaction, Reference, SearchBatch};
+use iris_client_core::Draft;
 use iris_types::limits::SCREEN_MESSAGES_MAX;
 use ratatui::style::Modifier;
 
@@ -89,7 +90,7 @@ fn hit_of_a_search_opens_its_conversation_at_that_message() {
     batch.hits = vec![hit(78), hit(69)];
     batch.more = true;
     batch.since = Some(Timestamp(NOW));
-    screen.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query, batch }));
+    screen.app.event(ClientEvent::Timeline(TimelineNotice::Found { query, batch }));
     assert!(screen.shows("2 found, searching") && screen.shows("bob: n79.") && screen.shows("Not searched"));
     screen.key(KeyCode::Down);
     screen.key(KeyCode::Enter);
@@ -121,13 +122,13 @@ fn removed_or_expired_text_leaves_the_hits_and_the_input_line() {
         let mut batch = SearchBatch::default();
         let hit = |item: &Item| Hit::new(user("bob").into(), direct("bob"), item.clone());
         batch.hits.extend(searching.timeline[&direct("bob")].iter().map(hit));
-        searching.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query, batch }));
+        searching.app.event(ClientEvent::Timeline(TimelineNotice::Found { query, batch }));
         for screen in [&mut editing, &mut searching] {
             assert!(screen.shows("helo"));
             let items = screen.timeline.get_mut(&direct("bob")).unwrap();
             items[0].kind = ItemKind::Removed;
             items.retain(|item| has_placeholder || item.message().is_some());
-            screen.app.client_notice(&Notice::Timeline(notice.clone()));
+            screen.app.event(ClientEvent::Timeline(notice.clone()));
             assert!(!screen.shows("helo"), "{notice:?}: {:#?}", screen.rows());
         }
         assert!(searching.shows("1 found") && !editing.shows("Editing"));
@@ -271,7 +272,7 @@ fn no_quote_reaction_or_hit_drives_the_terminal() {
     screen.app.searching(Some(QueryNumber(999)));
     let mut batch = SearchBatch::default();
     batch.hits.push(Hit::new(user("bob").into(), direct("bob"), screen.timeline[&direct("bob")][0].clone()));
-    screen.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query: QueryNumber(999), batch }));
+    screen.app.event(ClientEvent::Timeline(TimelineNotice::Found { query: QueryNumber(999), batch }));
     check(&mut screen, 2);
 }
 

@@ -100,12 +100,10 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
         (ConversationCommand::PutKeyEventPart(put), _) => KeyRequest::PutKeyEventPart(*put).into(),
         (ConversationCommand::ReadKeyLog(read), _) => KeyRequest::ReadKeyLog(read).into(),
         (ConversationCommand::ReadKeyEvent(read), _) => KeyRequest::ReadKeyEvent(read).into(),
-        (ConversationCommand::CreateFile(create), _) => KeyRequest::CreateFile(create).into(),
-        (ConversationCommand::OpenFile(open), _) => KeyRequest::OpenFile(open).into(),
-        (ConversationCommand::ChangeHook(change), _) => KeyRequest::ChangeHook(change).into(),
-        (ConversationCommand::ListHooks, Target::Group(group)) => {
-            KeyRequest::ListHooks { group: *group }.into()
-        }
+        (ConversationCommand::CreateFile(create), _) => Request::CreateFile(create),
+        (ConversationCommand::OpenFile(open), _) => Request::OpenFile(open),
+        (ConversationCommand::ChangeHook(change), _) => Request::ChangeHook(change),
+        (ConversationCommand::ListHooks, Target::Group(group)) => Request::ListHooks { group: *group },
         (
             ConversationCommand::ReadGroup
             | ConversationCommand::ListHooks

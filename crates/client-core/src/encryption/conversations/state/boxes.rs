@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_e2ee::{BoxTag, CollectTree, KeyEventIndex};
 use iris_types::{KeyEventNumber, Target, UserId};
 
-use crate::{FirstKey, MessageNumber, Notice};
+use crate::{ClientEvent, FirstKey, MessageNumber};
 
 /// The stored facts about a conversation's boxes.
 #[derive(Debug, Default)]
@@ -39,14 +39,18 @@ impl Boxes {
         number: MessageNumber,
         with: &Target,
         named: Option<KeyEventNumber>,
-    ) -> Option<Notice> {
+    ) -> Option<ClientEvent> {
         if named.is_none() && self.is_outdated {
             return None;
         }
         let (_, reach) = self.reaches.range(..=named.unwrap_or(KeyEventNumber(u64::MAX))).next_back()?;
         let first_keys = reach.first_keys.iter().map(|(user, is_held)| FirstKey::new(user.clone(), *is_held));
         let without_keys = reach.without_keys.iter().cloned().collect();
-        (*reach != Reach::default())
-            .then(|| Notice::reach(number, with.clone(), without_keys, first_keys.collect()))
+        (*reach != Reach::default()).then(|| ClientEvent::Reach {
+            number,
+            with: with.clone(),
+            without_keys,
+            first_keys: first_keys.collect(),
+        })
     }
 }

@@ -3,14 +3,16 @@
 
 // A type alias could not be used as a constructor or in a pattern, like `SendNumber(1)`. An import cannot be deprecated.
 pub use iris_client_core::MessageNumber as SendNumber;
-use iris_client_core::{
-    ConversationsQuery, HandledUpTo, HistoryQuery, NewGroup, Query, RosterQuery, SettledMessage,
-};
-use iris_types::request::{BlockUser, MarkRead, RenameDevice, Request, RevokeDevice, SetFlags};
+use iris_client_core::{ConversationsQuery, HandledUpTo, HistoryQuery, NewGroup, RosterQuery};
 use iris_types::{
-    ConversationId, ConversationTitle, GroupChange, MembershipStatus, PresenceTarget, ReceiptMarkers, Seq,
-    SettingsChange, Target,
+    ConversationId, ConversationTitle, MembershipStatus, PresenceTarget, ReceiptMarkers, Seq, SettingsChange,
+    Target,
 };
+
+use super::errors::SettledMessage;
+use super::groups::GroupChange;
+use super::query::Query;
+use super::request::{BlockUser, MarkRead, RenameDevice, Request, RevokeDevice, SetFlags};
 
 #[deprecated(since = "0.3.0", note = "use `ConversationsQuery`")]
 pub type ConversationsQuestion = ConversationsQuery;

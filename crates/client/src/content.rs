@@ -1,0 +1,98 @@
+//! The bodies of replies, files, edits, reactions, deletions and timers, and the reasons why they are not sent.
+
+use iris_client_core::{self as core, FileInfo, Reference};
+use iris_types::Body;
+
+use crate::mirror::{error_like, mirror};
+
+mirror! {
+    /// Reason why a reply, file, edit, reaction, deletion or timer is not sent. `Display` gives a sentence
+    /// for the user.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum ContentError {
+        Empty,
+        TooLong,
+        Reactions,
+        Timer,
+        OldServer,
+        NotEncrypted,
+        UnknownMessage,
+        TooManyEdits,
+        UploadGone,
+    },
+    from core::ContentError;
+    into core::ContentError;
+}
+
+error_like!(ContentError, core::ContentError);
+
+impl ContentError {
+    /// Returns the name that this error has in JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Empty | Self::TooLong => "invalid_body",
+            Self::Reactions => "invalid_reaction",
+            Self::Timer => "invalid_timer",
+            Self::OldServer | Self::NotEncrypted => "not_supported",
+            Self::UnknownMessage => "unknown_message",
+            Self::TooManyEdits => "too_many_edits",
+            Self::UploadGone => "upload_gone",
+        }
+    }
+}
+
+/// Content that this device sends. Its functions return the body for a [`crate::NewMessage`].
+///
+/// The client completes a draft when it is next in its conversation. One that it cannot complete ends with
+/// [`crate::event::Event::SendFailed`].
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Draft;
+
+impl Draft {
+    /// Returns a text, a reply or a file. `text` is the caption of a file, and may then be empty.
+    ///
+    /// # Errors
+    /// [`ContentError`] if the message is empty or too long.
+    pub fn message(
+        text: &str,
+        reply_to: Option<Reference>,
+        file: Option<FileInfo>,
+    ) -> Result<Body, ContentError> {
+        Ok(core::Draft::message(text, reply_to, file)?)
+    }
+
+    /// Returns a new text for a message of this user.
+    ///
+    /// # Errors
+    /// [`ContentError`] if the text is empty or too long.
+    pub fn edit(target: Reference, text: &str) -> Result<Body, ContentError> {
+        Ok(core::Draft::edit(target, text)?)
+    }
+
+    /// Returns all reactions of this user to a message. They replace the earlier ones.
+    ///
+    /// # Errors
+    /// [`ContentError::Reactions`] if there are too many, or one is empty, too long or repeated.
+    pub fn reaction(target: Reference, emoji: Vec<String>) -> Result<Body, ContentError> {
+        Ok(core::Draft::reaction(target, emoji)?)
+    }
+
+    /// Returns the deletion of a message for everybody. The user has to be its author, or an admin of the group.
+    ///
+    /// # Errors
+    /// None so far.
+    pub fn deletion(target: Reference) -> Result<Body, ContentError> {
+        Ok(core::Draft::deletion(target)?)
+    }
+
+    /// Returns a new timer for disappearing messages. `None` turns it off. In a group, the user has to be an admin.
+    ///
+    /// # Errors
+    /// [`ContentError::Timer`] if the time is too short or too long.
+    pub fn timer(seconds: Option<u32>) -> Result<Body, ContentError> {
+        Ok(core::Draft::timer(seconds)?)
+    }
+}
