@@ -7,7 +7,7 @@
 #
 # Cargo does not notice a change of this file: run `cargo clean` after one.
 case "${CARGO_PKG_NAME#iris-}" in
-    checkers | client-core | core-runtime | e2ee | edge | http | link | protocol | sim | store | store-local | tables | types | vnode | worker)
+    checkers | client-base | client-core | client-keys | client-timeline | core-runtime | e2ee | edge | http | link | protocol | sim | store | store-local | tables | types | vnode | worker)
         case " $* " in
             *" --crate-type lib "*) exec "$@" -Copt-level=2 -Ccodegen-units=1 -Cdebug-assertions=on ;;
         esac

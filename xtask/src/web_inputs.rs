@@ -17,7 +17,10 @@ pub(crate) const FILE: &str = "web/built-from.txt";
 
 /// Files and folders, each of which gets a line in [`FILE`].
 const INPUTS: &[&str] = &[
+    "crates/client-base/src/",
     "crates/client-core/src/",
+    "crates/client-keys/src/",
+    "crates/client-timeline/src/",
     "crates/client-json/src/",
     "crates/client-web/src/",
     "crates/e2ee/src/",

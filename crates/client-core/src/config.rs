@@ -1,8 +1,8 @@
-//! Identity and settings of a device, and its clocks.
+//! Identity and settings of a device.
 
 use iris_protocol::Versions;
 use iris_types::limits::CLIENT_WINDOW;
-use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
+use iris_types::{DeviceId, UserId};
 
 /// User, device and settings of a client.
 #[derive(Clone, Debug)]
@@ -22,13 +22,4 @@ impl Config {
     pub const fn new(user: UserId, device: DeviceId) -> Self {
         Self { user, device, versions: Versions::ALL, window: CLIENT_WINDOW }
     }
-}
-
-/// The time on the device's wall clock and on its monotonic clock, read together.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Now {
-    /// Wall-clock time of the device, which can be wrong or jump. The client uses it in logins and message ids until
-    /// the server has sent its own time.
-    pub wall: Timestamp,
-    pub monotonic: Monotonic,
 }

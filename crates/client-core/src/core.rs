@@ -1,32 +1,60 @@
-//! The state machine of a client.
+//! The state machine of a client, which joins its parts.
+//!
+//! Only this module and its files see all parts. Each part gets the few others that it needs as arguments.
+//!
+//! - `pump.rs`, `answer.rs`, `refusals.rs`, `own_entry.rs`, `overload.rs`: what goes to the server, and what comes from it.
+//! - `encryption.rs`, `key_steps.rs`, `encrypting.rs`, `decrypting.rs`: the keys.
+//! - `drafts.rs`, `content.rs`: replies, edits, reactions, deletions and timers, on their way out and in.
+//! - `timeline.rs`, `timeline_news.rs`: the timeline.
+//! - `restores.rs`: the journal.
+//! - `tickets.rs`, `hooks.rs`: queries about files and webhooks.
+
+mod answer;
+mod content;
+mod decrypting;
+mod drafts;
+mod encrypting;
+mod encryption;
+mod hooks;
+mod key_steps;
+mod overload;
+mod own_entry;
+mod pump;
+mod refusals;
+mod restores;
+mod tickets;
+mod timeline;
+mod timeline_news;
+#[cfg(test)]
+mod timeline_tests;
 
 use bytes::Bytes;
+use iris_client_base::{ServerClock, StoredKeys, new_message_id};
+use iris_client_timeline::Timeline;
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientConfig, ClientConnection};
 use iris_types::limits::NONCE_BYTES;
 use iris_types::request::{Request, RevokeDevice, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
-use crate::clock::ServerClock;
-use crate::content::Draft;
+use self::encryption::Encryption;
+use self::timeline_news::DoubtSigns;
 use crate::conversations::Conversations;
-use crate::encryption::{Encryption, StoredKeys};
 use crate::inbox::Inbox;
-use crate::journal::{Journal, LastMessage};
+use crate::journal::{Journal, LastMessage, restore_clock};
 use crate::link::Link;
 use crate::load::ServerLoad;
 use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
 use crate::read_mark::ReadMarks;
 use crate::request::Requests;
-use crate::timeline::Timeline;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
-    ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
-    NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised,
-    Restored, SendError, StoreOperation, StoreToken,
+    ClientEvent, Config, ConversationsQuery, Draft, EncryptionQuery, HandledUpTo, HistoryQuery,
+    MessageNumber, NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber,
+    Recognised, Restored, SendError, StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -37,30 +65,31 @@ use crate::{
 /// is due at the latest.
 #[derive(Debug)]
 pub struct ClientCore {
-    pub(crate) config: Config,
-    pub(crate) random: fastrand::Rng,
-    pub(crate) clock: ServerClock,
-    pub(crate) link: Link,
-    pub(crate) load: ServerLoad,
-    pub(crate) requests: Requests,
-    pub(crate) outbox: Outbox,
-    pub(crate) journal: Journal,
-    pub(crate) inbox: Inbox,
-    pub(crate) conversations: Conversations,
-    pub(crate) queries: PendingQueries,
-    pub(crate) read_marks: ReadMarks,
-    pub(crate) watch: Watch,
-    pub(crate) typing_users: TypingUsers,
-    pub(crate) outputs: TurnOutputs,
+    config: Config,
+    random: fastrand::Rng,
+    clock: ServerClock,
+    link: Link,
+    load: ServerLoad,
+    requests: Requests,
+    outbox: Outbox,
+    journal: Journal,
+    inbox: Inbox,
+    conversations: Conversations,
+    queries: PendingQueries,
+    read_marks: ReadMarks,
+    watch: Watch,
+    typing_users: TypingUsers,
+    outputs: TurnOutputs,
     /// `None` in a client that does not encrypt.
-    pub(crate) encryption: Option<Box<Encryption>>,
+    encryption: Option<Box<Encryption>>,
     /// `None` in a client that keeps no timeline.
-    pub(crate) timeline: Option<Box<Timeline>>,
+    timeline: Option<Box<Timeline>>,
+    doubt_signs: DoubtSigns,
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
-    pub(crate) window: usize,
+    window: usize,
     /// `true` if the server of the last login knows attributes.
-    pub(crate) has_attributes: bool,
+    has_attributes: bool,
 }
 
 impl ClientCore {
@@ -79,7 +108,7 @@ impl ClientCore {
             has_attributes: false,
             config,
             random: fastrand::Rng::with_seed(seed),
-            clock: ServerClock::restore(&mut keys),
+            clock: restore_clock(&mut keys),
             link: Link::default(),
             load: ServerLoad::default(),
             requests: Requests::default(),
@@ -94,6 +123,7 @@ impl ClientCore {
             outputs,
             encryption: None,
             timeline: None,
+            doubt_signs: DoubtSigns::default(),
         }
     }
 
@@ -164,12 +194,24 @@ impl ClientCore {
         for message in recognised {
             match message {
                 Recognised::Repeated(offset) => repeated.push(*offset),
-                Recognised::Rows(rows) => self.rows_found(rows),
-                Recognised::Messages(messages) => self.messages_found(messages),
+                Recognised::Rows(rows) => {
+                    if let Some(timeline) = &mut self.timeline {
+                        timeline.rows_found(rows);
+                    }
+                }
+                Recognised::Messages(messages) => {
+                    if let Some(timeline) = &mut self.timeline {
+                        timeline.messages_found(
+                            messages,
+                            |id| self.conversations.target(id),
+                            &mut self.outputs,
+                        );
+                    }
+                }
                 Recognised::Kept(name, body) => {
-                    self.lost_body_found(name, body);
+                    self.journal_work().lost_body_found(name, body);
                     if let Some(encryption) = &mut self.encryption {
-                        encryption.kept.found(name, body);
+                        encryption.keys.kept_message_found(name, body);
                     }
                 }
             }
@@ -180,7 +222,7 @@ impl ClientCore {
                     if repeated.binary_search(&offset).is_ok() =>
                 {
                     self.inbox.skip(offset);
-                    self.report_repeated(message);
+                    self.journal_work().report_repeated(message);
                 }
                 after => self.run_after_stored(after),
             }
@@ -216,9 +258,11 @@ impl ClientCore {
         let query = query.into();
         query.check()?;
         let number = match query {
-            Query::Request(Request::MarkRead(mark)) => {
+            Query::Request(Request::MarkRead(mut mark)) => {
                 let number = self.queries.number();
-                let mark = self.past_hidden(mark);
+                if let Some(timeline) = &mut self.timeline {
+                    timeline.mark_read(&mut mark, &self.config.user, &mut self.outputs);
+                }
                 self.read_marks.mark(mark, number, &mut self.outputs)?;
                 number
             }
@@ -299,7 +343,7 @@ impl ClientCore {
             HandledUpTo::Query(number) => self.queries.part_handled(number),
             HandledUpTo::Decrypted(number) => {
                 if let Some(encryption) = &mut self.encryption {
-                    encryption.decrypted_handled(number, &mut self.outputs);
+                    encryption.keys.decrypted_handled(number, &mut self.outputs);
                 }
             }
         }
@@ -350,8 +394,8 @@ impl ClientCore {
         let answer = self.requests.deadline().filter(|_| self.link.is_open());
         let acknowledgement = self.inbox.acknowledge_at().filter(|_| self.link.is_ready());
         let typing = self.typing_users.deadline();
-        let keys = self.encryption.as_ref().and_then(|encryption| encryption.deadline(asks));
-        let timeline = self.timeline_deadline();
+        let keys = self.encryption.as_ref().and_then(|encryption| encryption.keys.deadline(asks));
+        let timeline = self.timeline.as_ref().and_then(|timeline| timeline.deadline());
         [self.link.deadline(), answer, retry, acknowledgement, typing, keys, timeline]
             .into_iter()
             .flatten()
@@ -373,7 +417,7 @@ impl ClientCore {
             && self.watch.is_idle()
             && (self.journal.is_idle() || !self.may_sync())
             && self.outputs.is_empty()
-            && self.encryption.as_ref().is_none_or(|encryption| encryption.is_idle())
+            && self.encryption.as_ref().is_none_or(|encryption| encryption.keys.is_idle())
     }
 
     /// Returns `true` while the device is logged in.
@@ -389,14 +433,14 @@ impl ClientCore {
     }
 
     /// Settles a message of this device that the server has committed, and adds it to its conversation in the database.
-    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent, now: Now) {
+    fn settle_sent(&mut self, number: MessageNumber, sent: &Sent, now: Now) {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
         let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
         let is_repeat = self.outbox.is_repeat(number);
         let Some(unsent) = self.outbox.settle(number, outcome, &mut self.outputs) else {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };
-        self.record_sent(&unsent, sent);
+        self.journal_work().record_sent(&unsent, sent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
         let content = Draft::of(&unsent.body).and_then(|draft| draft.to_sent_body());
         let to = unsent.to;
@@ -405,15 +449,17 @@ impl ClientCore {
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
         self.content_seen(conversation, &message.from, id, &message.body, now);
         if is_repeat {
-            self.repeat_sent(&message);
+            self.journal_work().repeat_sent(&message);
         }
-        self.own_message_arrived(number, &message);
+        if let Some(timeline) = &mut self.timeline {
+            timeline.own_message_arrived(number, &message, &mut self.outputs);
+        }
         self.outputs.store(StoreOperation::PutSent(message));
     }
 
     /// Resets everything that belongs to the connection. Unanswered queries and messages are sent again on the next
     /// connection.
-    pub(crate) fn forget_connection(&mut self) {
+    fn forget_connection(&mut self) {
         self.set_load(ServerLoad::default());
         self.requests.clear();
         self.outbox.connection_lost();
@@ -423,18 +469,18 @@ impl ClientCore {
         self.watch.connection_lost();
         self.typing_users.connection_lost(&mut self.outputs);
         if let Some(encryption) = &mut self.encryption {
-            encryption.connection_lost();
+            encryption.keys.connection_lost();
         }
     }
 
-    pub(crate) fn may_sync(&self) -> bool {
-        self.encryption.as_ref().is_none_or(|encryption| encryption.may_sync())
+    fn may_sync(&self) -> bool {
+        self.encryption.as_ref().is_none_or(|encryption| encryption.keys.may_sync())
     }
 
     fn run_after_stored(&mut self, after: AfterStored) {
         match after {
             AfterStored::Event(event) => self.outputs.event(event),
-            AfterStored::Lost(number) => self.report_lost(number),
+            AfterStored::Lost(number) => self.journal_work().report_lost(number),
             AfterStored::MessageStored(number) => {
                 self.outbox.row_stored(number);
                 self.outputs.event(ClientEvent::Stored { number });
@@ -443,11 +489,4 @@ impl ClientCore {
             AfterStored::Cursor(cursor) => self.inbox.stored(cursor),
         }
     }
-}
-
-/// Returns a new message id with the estimated time of the server's clock.
-pub(crate) fn new_message_id(clock: &ServerClock, random: &mut fastrand::Rng, now: Now) -> MessageId {
-    let mut bytes = [0; 10];
-    random.fill(&mut bytes);
-    MessageId::from_parts(clock.read(now), bytes)
 }

@@ -1,16 +1,18 @@
 //! Outputs of the client core: work for the driver, and events for the application.
 
 use bytes::Bytes;
+use iris_client_keys::KeysEvent;
+use iris_client_timeline::TimelineEvent;
 use iris_types::files::{FileRefusal, FileTicket};
 use iris_types::hook::{Hook, HookRefusal, HookSecret};
 use iris_types::{
-    ConversationId, ConversationState, ConversationSummary, DeviceSummary, GroupReceipt, GroupSummary,
-    HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, Receipt, ReceiptPage,
-    Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
+    ConversationId, ConversationState, ConversationSummary, DeviceSummary, ErrorCode, GroupReceipt,
+    GroupSummary, HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, Receipt,
+    ReceiptPage, Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
 use crate::{
-    Content, DecryptedNumber, EncryptionEvent, FirstKey, KeyChange, LostMessage, MessageNumber,
+    Content, DecryptedNumber, EncryptionEvent, FirstKey, KeyChange, LostMessage, MessageNumber, QueryNumber,
     SettledMessage, StoreOperation, StoreToken, TimelineNotice,
 };
 
@@ -28,11 +30,6 @@ pub enum Output {
     /// Pass an event to the application, in the order of these outputs.
     Event(ClientEvent),
 }
-
-/// Number that matches a query to the events that answer it. Later queries have greater numbers. The numbering restarts
-/// whenever the client starts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct QueryNumber(pub u64);
 
 /// Event for the application. If [`ClientEvent::mark`] returns a value, the application has to pass it to
 /// `ClientCore::handled` after processing the event. Until then, inbox entries and results of sent messages are
@@ -193,6 +190,13 @@ impl ClientEvent {
         }
     }
 
+    /// Returns `true` for the [`Self::Refused`] with `unknown_opcode`, which says that the server cannot encrypt. It follows
+    /// the [`Self::Ready`] of each connection to such a server, and does not end the connection.
+    #[must_use]
+    pub const fn is_old_server(&self) -> bool {
+        matches!(self, Self::Refused(refusal) if matches!(refusal.code, ErrorCode::UnknownOpcode))
+    }
+
     /// Returns the event that tells the application about an inbox entry. `None` for a key notice, which applications
     /// never see.
     pub(crate) fn of_item(offset: Offset, item: InboxItem) -> Option<Self> {
@@ -225,6 +229,35 @@ impl ClientEvent {
                 Some(HandledUpTo::Decrypted(*number))
             }
             _ => None,
+        }
+    }
+}
+
+impl From<KeysEvent> for ClientEvent {
+    fn from(event: KeysEvent) -> Self {
+        match event {
+            KeysEvent::Encryption(event) => Self::Encryption(event),
+            KeysEvent::Done { query } => Self::Done { query },
+            KeysEvent::QueryFailed { query, refusal } => Self::QueryFailed { query, refusal },
+            KeysEvent::Refused(refusal) => Self::Refused(refusal),
+            KeysEvent::CannotRead { with, users, is_encrypted } => {
+                Self::CannotRead { with, users, is_encrypted }
+            }
+            KeysEvent::Reach { number, with, without_keys, first_keys } => {
+                Self::Reach { number, with, without_keys, first_keys }
+            }
+            KeysEvent::FirstKeys { query, with, first_keys } => Self::FirstKeys { query, with, first_keys },
+            KeysEvent::KeysChanged { with, changes } => Self::KeysChanged { with, changes },
+        }
+    }
+}
+
+impl From<TimelineEvent> for ClientEvent {
+    fn from(event: TimelineEvent) -> Self {
+        match event {
+            TimelineEvent::Timeline(notice) => Self::Timeline(notice),
+            TimelineEvent::Done { query } => Self::Done { query },
+            TimelineEvent::QueryFailed { query, refusal } => Self::QueryFailed { query, refusal },
         }
     }
 }

@@ -1,10 +1,9 @@
 //! Rejects bodies from the server that no honest server sends.
 
+use iris_client_base::placeholder;
 use iris_types::hook::{NOTICE_AUTHOR, is_hook_change, is_notice};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, UserId};
-
-use crate::encryption::placeholder;
 
 /// Returns `true` for a body or preview with which a server could pass off its own text as a user's: one of a kind that only
 /// a client gives a body, a notice in a user's name, or anything about webhooks in a direct conversation.

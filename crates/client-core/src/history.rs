@@ -7,10 +7,9 @@ use iris_types::{
     Body, BodyKind, Durability, ErrorCode, HistoryEntry, MessageId, Seq, Stub, Target, Timestamp, UserId,
 };
 
-use crate::content::is_hidden;
 use crate::outbox::InDoubt;
 use crate::pending_query::{Fate, SendLookupResult};
-use crate::{HistoryQuery, Outcome};
+use crate::{HistoryQuery, Outcome, is_hidden};
 
 /// Estimated memory in bytes of one history message without its body. Used to limit the memory that a query holds.
 const ENTRY_BYTES: usize = 128;

@@ -6,13 +6,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_client_base::{has_ended, show_as};
 use iris_types::limits::{HISTORY_EDITS_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
 use iris_types::{BodyKind, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
 
-use crate::content::shown::{has_ended, is_hidden, show, show_as};
 use crate::history::{Plan, Step};
-use crate::{Content, HistoryQuery, Reference};
+use crate::{Content, HistoryQuery, Reference, is_hidden, show};
 
 /// Estimated memory in bytes of one edit or deletion without its text.
 const CHANGE_BYTES: usize = 160;

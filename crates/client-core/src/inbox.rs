@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use iris_client_base::RetryDelay;
 use iris_protocol::client::Entry;
 use iris_types::limits::{
     ACKNOWLEDGE_DELAY_MS, PUSH_WINDOW_BYTES_MAX, PUSH_WINDOW_ENTRIES_MAX, UNDELIVERED_ENTRIES_MAX,
@@ -10,12 +11,10 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
 use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
 
-use crate::backoff::RetryDelay;
-use crate::content::is_hidden;
 use crate::conversations::Conversations;
 use crate::journal::LastMessage;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientEvent, StoreOperation, UndeliveredEntry};
+use crate::{ClientEvent, StoreOperation, UndeliveredEntry, is_hidden};
 
 /// Assumed size in bytes of an inbox entry that is not a message. It counts towards [`Inbox::unacknowledged_bytes`].
 const SMALL_ENTRY_BYTES: usize = 64;

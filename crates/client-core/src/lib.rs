@@ -28,76 +28,57 @@
 //! - A read marker is stored until the server has confirmed it. If a conversation has several, only the last one is
 //!   sent.
 //!
-//! Start reading at `core.rs`. The other parts are `pump.rs` (requests), `answer.rs` (answers), `link.rs` (login and
-//! reconnect), `outbox.rs` (messages to be sent), `inbox.rs` (received entries), `query.rs`, `pending_query.rs` and
-//! `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs`, `journal/` (restores of the server) and `encryption/`.
+//! Start reading at `core.rs`, which joins the parts. Two of them are crates: `iris-client-keys` and `iris-client-timeline`. The
+//! others are `link.rs` (login and reconnect), `outbox.rs` (messages to be sent), `inbox.rs` (received entries), `query.rs`,
+//! `pending_query.rs` and `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs`, `timers.rs` and `journal/` (restores
+//! of the server). This crate exports all that a driver needs of those crates and of `iris-client-base`.
 
 #![forbid(unsafe_code)]
 
-mod answer;
-mod backoff;
-mod clock;
 mod config;
-mod content;
 mod conversations;
 mod core;
-mod defect;
-mod encryption;
 mod event;
-mod failure;
 mod forged;
 mod history;
 mod history_read;
 mod hook_query;
-mod hooks;
 mod inbox;
 mod journal;
 mod link;
 mod load;
-mod memory;
 mod outbox;
-mod overload;
-mod own_entry;
 mod pending_query;
-mod pump;
 mod query;
 mod read_mark;
-mod released_codes;
 mod request;
 pub mod sentences;
-mod storage;
-mod timeline;
+mod timers;
 mod turn_outputs;
 mod typing;
-mod unicode;
 mod watch;
 
-pub use config::{Config, Now};
-pub use content::{
-    Content, ContentError, Details, Draft, FileInfo, FileOpener, FileSealer, Piece, Reference,
-    clean_file_name, is_hidden, mentions, picture_type, pieces, safe_media_type, show,
+pub use iris_client_base::{
+    Content, ContentError, Details, Draft, ErasedMessage, Failure, FileInfo, FileOpener, FileSealer,
+    MemoryDatabase, MessageName, MessageNumber, NewMessage, Now, Outcome, OwnMessage, Piece, QueryNumber,
+    Recognised, Reference, Restored, Scan, SettledMessage, StoreOperation, StoreToken, TableOperation,
+    TableRow, UndeliveredEntry, UnsentMessage, clean_file_name, is_hidden, is_kept, mentions, picture_type,
+    pieces, replace_lone_surrogates, safe_media_type, show,
 };
-pub use core::ClientCore;
-pub use encryption::api::{
+pub use iris_client_keys::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
-    EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey, IdentityChanges, KeyChange, OwnDevice,
-    Trust, WaitReason,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey, IdentityChanges, KeyChange, OLD_SERVER,
+    OwnDevice, Trust, WaitReason,
 };
-pub use encryption::old_server::OLD_SERVER;
-pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
-pub use failure::Failure;
-pub use hook_query::HookQuery;
-pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
-pub use journal::{LossCause, LostMessage};
-pub use memory::MemoryDatabase;
-pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
-pub use storage::{
-    ErasedMessage, MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, Scan,
-    SettledMessage, StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage,
-    is_kept,
-};
-pub use timeline::{
+pub use iris_client_timeline::{
     Anchor, ChatSummary, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch, Sending,
     TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
 };
-pub use unicode::replace_lone_surrogates;
+pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
+
+pub use self::config::Config;
+pub use self::core::ClientCore;
+pub use self::event::{ClientEvent, HandledUpTo, Output, SendError};
+pub use self::hook_query::HookQuery;
+pub use self::journal::{LossCause, LostMessage};
+pub use self::query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};

@@ -1,11 +1,10 @@
 //! Decides when the client connects, logs in again, or stops for good.
 
+use iris_client_base::RetryDelay;
 use iris_protocol::DrainHint;
 use iris_protocol::client::ClientConnection;
 use iris_types::limits::{LOGIN_REPEATS_MAX, RETRY_AWAITED_CAP_MS, RETRY_CAP_MS, STABLE_CONNECTION_MS};
 use iris_types::{ErrorCode, Monotonic, Refusal};
-
-use crate::backoff::RetryDelay;
 
 /// State of the client's connection to the server, including the counters for the reconnect backoff.
 #[derive(Debug, Default)]

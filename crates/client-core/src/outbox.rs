@@ -15,20 +15,18 @@ mod taken;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use foldhash::fast::FixedState;
+use iris_client_base::{RetryDelay, defect};
 use iris_e2ee::CollectTree;
 use iris_types::limits::{OUTBOX_BYTES_MAX, OUTBOX_SENDS_MAX, REFERENCE_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::SendMessage;
 use iris_types::{Body, ConversationId, Durability, MessageId, Monotonic, Target, UserId};
 
-pub(crate) use self::encrypted::Turn;
 use self::lane::{Lane, LaneState};
-use crate::backoff::RetryDelay;
-use crate::content::Draft;
-use crate::defect::defect;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
-    ClientEvent, MessageNumber, NewMessage, Outcome, SendError, SettledMessage, StoreOperation, UnsentMessage,
+    ClientEvent, Draft, MessageNumber, NewMessage, Outcome, SendError, SettledMessage, StoreOperation,
+    UnsentMessage,
 };
 
 /// All messages that this device sends and that are not settled.

@@ -6,6 +6,7 @@ mod requests;
 
 use std::collections::BTreeMap;
 
+use iris_client_base::{RetryDelay, defect};
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::{Access, Request};
 use iris_types::{
@@ -13,8 +14,6 @@ use iris_types::{
     RosterItem, Seq, Target, UserId,
 };
 
-use crate::backoff::RetryDelay;
-use crate::defect::defect;
 use crate::history_read::{Edits, HistoryRead};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use iris_client_base::RetryDelay;
 use iris_e2ee::CollectTree;
 use iris_types::limits::{QUERIES_MAX, READ_MARKER_INTERVAL_MS, READ_MARKERS_MAX};
 use iris_types::request::MarkRead;
 use iris_types::{Monotonic, Refusal, Seq, Target};
 
-use crate::backoff::RetryDelay;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, QueryError, QueryNumber, StoreOperation};
 

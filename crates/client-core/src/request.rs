@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use iris_client_keys::Ticket;
 use iris_types::limits::ANSWER_MS_MAX;
 use iris_types::request::RequestId;
 use iris_types::{Monotonic, Target};
 
-use crate::encryption::Ticket;
 use crate::watch::ListNumber;
 use crate::{MessageNumber, QueryNumber};
 

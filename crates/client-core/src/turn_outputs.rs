@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Cursor, InboxMessage, Offset};
+use iris_types::{Cursor, Offset};
 
 use crate::journal::LastMessage;
 use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
@@ -26,8 +26,6 @@ pub(crate) enum AfterStored {
 #[derive(Debug, Default)]
 pub(crate) struct TurnOutputs {
     pub(crate) ready: Vec<Output>,
-    /// Messages that were decrypted late in this turn, for the timeline.
-    pub(crate) decrypted: Vec<InboxMessage>,
     operations: Vec<StoreOperation>,
     after: Vec<AfterStored>,
     /// Latest cursor of this turn, which replaces earlier ones. `None` if the cursor has not changed.
@@ -141,5 +139,28 @@ impl TurnOutputs {
         self.last_token = token;
         self.stores.push_back((token, after));
         self.push(Output::Store { token, operations });
+    }
+}
+
+/// Lets the keys and the timeline act in a turn.
+impl<E: Into<ClientEvent>> iris_client_base::Outputs<E> for TurnOutputs {
+    fn store(&mut self, operation: StoreOperation) {
+        self.store(operation);
+    }
+
+    fn event(&mut self, event: E) {
+        self.event(event.into());
+    }
+
+    fn event_once_stored(&mut self, event: E) {
+        self.then(AfterStored::Event(event.into()));
+    }
+
+    fn newest_token(&self) -> StoreToken {
+        self.newest_token()
+    }
+
+    fn is_durable(&self, token: StoreToken) -> bool {
+        self.is_durable(token)
     }
 }

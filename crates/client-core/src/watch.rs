@@ -1,9 +1,9 @@
 //! The users whose presence the device watches. The list is sent again on each connection, and after an overload.
 
+use iris_client_base::RetryDelay;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::{Monotonic, Presence, PresenceState, PresenceTarget, Refusal};
 
-use crate::backoff::RetryDelay;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, QueryError, QueryNumber};
 

@@ -11,7 +11,10 @@ use super::tree::{Tree, rust_lines};
 const CHECKED: &[&str] = &[
     "crates/admin/",
     "crates/client-commands/",
+    "crates/client-base/",
     "crates/client-core/",
+    "crates/client-keys/",
+    "crates/client-timeline/",
     "crates/client-json/",
     "crates/client-web/",
     "crates/client/",

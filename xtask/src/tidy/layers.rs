@@ -6,6 +6,8 @@ use super::tree::Tree;
 
 /// The file that contains `enum Request`.
 const REQUESTS: &str = "crates/types/src/request.rs";
+/// The file that contains `Request::samples`.
+const SAMPLES: &str = "crates/types/src/request/samples.rs";
 /// Layers in which each request has a file, directly or in a subfolder.
 const LAYERS: &[&str] = &["crates/protocol/src/", "crates/worker/src/"];
 /// Requests that need no file of their own, because they are in the file of a related request.
@@ -15,17 +17,22 @@ const RELATED: &[(&str, &str)] = &[
     ("change_settings", "settings"),
     ("watch", "presence"),
     ("read_presence", "presence"),
+    ("create_file", "files"),
+    ("open_file", "files"),
+    ("change_hook", "hooks"),
+    ("list_hooks", "hooks"),
 ];
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let Some(text) = tree.text(REQUESTS) else {
         return vec![Finding::new(REQUESTS, 0, "is missing: the requests are read from it")];
     };
-    let (requests, samples) = (block(text, "pub enum Request {"), block(text, "pub fn samples()"));
+    let requests = block(text, "pub enum Request {");
+    let samples = tree.text(SAMPLES).unwrap_or_default();
     let mut findings = Vec::new();
     for variant in requests.lines().filter_map(variant) {
-        if !samples.contains(&format!("Self::{variant}")) {
-            findings.push(Finding::new(REQUESTS, 0, format!("{variant} has no sample in Request::samples")));
+        if !["Self", "Request"].iter().any(|name| samples.contains(&format!("{name}::{variant}"))) {
+            findings.push(Finding::new(SAMPLES, 0, format!("{variant} has no sample in Request::samples")));
         }
         let name = snake_case(variant);
         for layer in LAYERS.iter().filter(|layer| !has_file(tree, layer, &name)) {
@@ -98,6 +105,7 @@ impl Request {
     fn request_without_a_file_in_a_layer_is_found() {
         let files = [
             (REQUESTS, TEXT),
+            (SAMPLES, TEXT),
             ("crates/protocol/src/mute_user.rs", ""),
             ("crates/protocol/src/watch.rs", ""),
             ("crates/worker/src/requests/mute_user.rs", ""),
@@ -105,7 +113,7 @@ impl Request {
         ];
         assert_eq!(errors(check, &files), [""; 0]);
         let message = "crates/protocol/src/:0: has no mute_user.rs: a request has one name in every layer";
-        let without = [&files[..1], &files[2..]].concat();
+        let without = [&files[..2], &files[3..]].concat();
         assert_eq!(errors(check, &without), [message]);
     }
 
@@ -113,13 +121,14 @@ impl Request {
     fn request_without_a_sample_is_found() {
         let text = TEXT.replace("Self::MuteUser(MuteUser), ", "");
         let files = [
-            (REQUESTS, text.as_str()),
+            (REQUESTS, TEXT),
+            (SAMPLES, text.as_str()),
             ("crates/protocol/src/mute_user.rs", ""),
             ("crates/protocol/src/watch.rs", ""),
             ("crates/worker/src/mute_user.rs", ""),
             ("crates/worker/src/watch.rs", ""),
         ];
-        let message = "crates/types/src/request.rs:0: MuteUser has no sample in Request::samples";
+        let message = "crates/types/src/request/samples.rs:0: MuteUser has no sample in Request::samples";
         assert_eq!(errors(check, &files), [message]);
         assert_eq!(errors(check, &[(REQUESTS, "")]), [format!("{REQUESTS}:0: has no enum Request")]);
     }

@@ -4,11 +4,11 @@
 //! accepts the cursor of a device that has never seen the entries before it. The two differ only in their time. So a device
 //! whose last entry is a message that it has not acknowledged syncs from the entry before, and compares the time itself.
 
+use iris_client_base::StoredKeys;
 use iris_protocol::client::Entry;
 use iris_types::{Cursor, Fingerprint, InboxEntry, InboxItem, Offset, Timestamp};
 
 use super::stored;
-use crate::encryption::StoredKeys;
 use crate::turn_outputs::TurnOutputs;
 
 const LAST_MESSAGE: &str = "j/cursor";

@@ -1,12 +1,12 @@
 //! The names of the newest messages that this device knows to be deleted. A restore of the server can bring their bodies
 //! back, and the application must not get them.
 
+use iris_client_base::StoredKeys;
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
 use iris_types::{ConversationId, MessageId, UserId};
 
 use super::stored;
 use crate::MessageName;
-use crate::encryption::StoredKeys;
 use crate::turn_outputs::TurnOutputs;
 
 const DELETED: &str = "j/deleted/";

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use iris_client_base::StoredKeys;
 use iris_e2ee::CollectTree;
 use iris_types::limits::JOURNAL_DEPARTURES_MAX;
 use iris_types::{Change, ConversationId, MessageId, Seq, Target, Timestamp, UserId};
 
+use super::Work;
 use super::place::{OwnEntry, Place};
 use super::{Journal, stored};
-use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientCore, ClientEvent, Now};
+use crate::{ClientEvent, Now};
 
 const DEPARTURES: &str = "j/departure/";
 const NEWEST_JOIN: &str = "j/joined";
@@ -152,7 +153,7 @@ impl Journal {
     }
 }
 
-impl ClientCore {
+impl Work<'_> {
     /// Records a departure, unless the journal has a later one of the user. The inbox brings old changes again after a restore.
     pub(super) fn record_departure(
         &mut self,
@@ -173,7 +174,7 @@ impl ClientCore {
         {
             return; // Only an invitation has ended. The departure before it is the one to repeat.
         }
-        let is_own_user = user == self.config.user;
+        let is_own_user = user == *self.me;
         let obsolete = self
             .journal
             .departures
@@ -201,7 +202,7 @@ impl ClientCore {
             is_invited: false,
             inbox_entry: OwnEntry::Unknown,
         };
-        departure.store(&mut self.outputs);
+        departure.store(self.outputs);
         departures.push(departure);
     }
 
@@ -209,7 +210,7 @@ impl ClientCore {
     pub(super) fn record_join(&mut self, group: ConversationId, user: &UserId, place: &Place) {
         if place.sent_at > self.journal.departures.newest_join {
             self.journal.departures.newest_join = place.sent_at;
-            stored::put(&mut self.outputs, NEWEST_JOIN.to_owned(), |writer| _ = writer.u64(place.sent_at.0));
+            stored::put(self.outputs, NEWEST_JOIN.to_owned(), |writer| _ = writer.u64(place.sent_at.0));
         }
         if self.journal.departures.get(group, user).is_some_and(|it| it.precedes(place)) {
             self.forget_departure(group, user);
@@ -222,7 +223,7 @@ impl ClientCore {
             self.journal.departures.all.iter_mut().find(|it| it.group == group && it.user == *user);
         if let Some(departure) = departure.filter(|it| it.precedes(place)) {
             departure.is_invited = true;
-            departure.store(&mut self.outputs);
+            departure.store(self.outputs);
         }
     }
 
@@ -230,7 +231,7 @@ impl ClientCore {
         for departure in
             self.journal.departures.all.extract_if(.., |it| it.group == group && it.user == *user)
         {
-            stored::delete(&mut self.outputs, stored::numbered(DEPARTURES, departure.number));
+            stored::delete(self.outputs, stored::numbered(DEPARTURES, departure.number));
             if departure.is_brought_back {
                 self.outputs.then(AfterStored::Event(ClientEvent::LossEnded { with: Target::Group(group) }));
             }
@@ -263,7 +264,7 @@ impl ClientCore {
             self.journal.departures.all.iter_mut().find(|it| it.group == group && it.user == *user);
         if let Some(departure) = departure.filter(|departure| !departure.is_brought_back) {
             departure.is_brought_back = true;
-            departure.store(&mut self.outputs);
+            departure.store(self.outputs);
             let notice = ClientEvent::BroughtBack {
                 group,
                 user: user.clone(),

@@ -1,20 +1,21 @@
 //! Takes deleted and expired messages out of the journal, so that no restore of the server brings them back.
 
+use iris_client_base::Deletion;
 use iris_types::{Body, ConversationId, MessageId, Seq, Timestamp};
 
-use crate::content::Deletion;
-use crate::{ClientCore, MessageName, MessageNumber};
+use super::Work;
+use crate::{MessageName, MessageNumber};
 
-impl ClientCore {
+impl Work<'_> {
     /// Forgets the messages of this device that a deletion covers. Records the name of a message that its author has deleted.
     /// Only the timeline can check the deletion by another user.
     pub(crate) fn forget_in_journal(&mut self, conversation: ConversationId, deletion: &Deletion<'_>) {
         let author = deletion.author;
         if deletion.by == author {
             let name = MessageName { conversation, id: deletion.id, from: author.clone() };
-            self.journal.deleted.add(name, &mut self.outputs);
+            self.journal.deleted.add(name, self.outputs);
         }
-        if *author == self.config.user {
+        if *author == *self.me {
             self.forget_own(conversation, &|seq, id, body| deletion.covers(author, seq, id, body));
         }
     }
@@ -22,7 +23,7 @@ impl ClientCore {
     /// Forgets a message that the timeline has erased. That also knows the edits which no deletion names, and the ends that
     /// the server has set.
     pub(crate) fn forget_erased(&mut self, name: &MessageName) {
-        if name.from == self.config.user {
+        if name.from == *self.me {
             self.forget_own(name.conversation, &|_, id, _| id == name.id);
         }
     }
@@ -37,9 +38,9 @@ impl ClientCore {
     }
 
     /// Forgets the messages whose lifetime is over.
-    pub(super) fn forget_ended(&mut self, now: Timestamp) {
+    pub(crate) fn forget_ended(&mut self, now: Timestamp) {
         while let Some(number) = self.journal.messages.pop_ended(now) {
-            self.journal.messages.remove(number, &mut self.outputs);
+            self.journal.messages.remove(number, self.outputs);
         }
         while let Some(number) = self.journal.lost.pop_ended(now) {
             self.discard_lost(number);
@@ -58,11 +59,11 @@ impl ClientCore {
         let covered = Vec::from_iter(covered.map(|(number, _)| *number));
         let lost = self.journal.lost.messages().filter(|lost| {
             is_covered(Seq::ZERO, lost.id, lost.body.as_ref())
-                && lost.to.conversation(&self.config.user) == conversation
+                && lost.to.conversation(self.me) == conversation
         });
         let lost = Vec::from_iter(lost.map(|lost| lost.number));
         for number in covered {
-            self.journal.messages.remove(number, &mut self.outputs);
+            self.journal.messages.remove(number, self.outputs);
         }
         for number in lost {
             self.discard_lost(number);

@@ -3,19 +3,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bytes::Bytes;
+use iris_client_base::StoredKeys;
+use iris_client_keys::Keys;
 use iris_e2ee::{Malformed, Reader};
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
 use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Timestamp};
 
+use super::Work;
 use super::lost_message::{LossCause, LostMessage};
-use super::stored;
-use crate::content::{Content, ContentError, Draft, show};
-use crate::encryption::StoredKeys;
+use super::{Journal, stored};
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
-    ClientCore, ClientEvent, Failure, MessageName, MessageNumber, NewMessage, Now, Outcome, Output,
-    SendError, StoreOperation,
+    ClientEvent, Content, ContentError, Draft, Failure, MessageName, MessageNumber, NewMessage, Outcome,
+    StoreOperation, show,
 };
 
 const LOST: &str = "j/lost/";
@@ -103,47 +103,30 @@ impl LostMessages {
     }
 }
 
-impl ClientCore {
-    /// Returns the [`ClientEvent::Lost`] and [`ClientEvent::BroughtBack`] that still apply, the oldest of each kind first.
-    #[must_use]
-    pub fn losses(&self) -> Vec<ClientEvent> {
-        let messages = self.journal.lost.all.values().map(LostMessage::notice);
-        let members = self.journal.departures.all().filter(|it| it.is_brought_back).map(|it| {
-            ClientEvent::BroughtBack {
+impl Journal {
+    /// Returns the events of the losses that still apply, the oldest of each kind first.
+    pub(crate) fn losses(&self, keys: Option<&Keys>) -> Vec<ClientEvent> {
+        let messages = self.lost.all.values().map(LostMessage::notice);
+        let members =
+            self.departures.all().filter(|it| it.is_brought_back).map(|it| ClientEvent::BroughtBack {
                 group: it.group,
                 user: it.user.clone(),
                 at: it.place.sent_at,
-                is_encrypted: self.is_encrypted(it.group),
-            }
-        });
+                is_encrypted: keys.is_some_and(|keys| keys.is_encrypted(it.group)),
+            });
         messages.chain(members).collect()
     }
 
-    /// Sends a lost message as a new one, to the present members, and returns its new number. Returns `None` if no lost
-    /// message has this number and a body. `reference` is that of [`NewMessage`].
-    ///
-    /// # Errors
-    /// Those of [`Self::send`]. The message then stays lost.
-    pub fn send_again(
-        &mut self,
-        lost: MessageNumber,
-        reference: Option<Bytes>,
-        now: Now,
-    ) -> Result<Option<MessageNumber>, SendError> {
-        let Some(LostMessage { to, body: Some(body), durability, .. }) =
-            self.journal.lost.all.get(&lost).cloned()
-        else {
-            return Ok(None);
-        };
-        let number = self.send(NewMessage { to, body, id: None, reference, durability }, now)?;
-        self.discard_lost(lost);
-        Ok(Some(number))
+    pub(crate) fn lost_message(&self, number: MessageNumber) -> Option<&LostMessage> {
+        self.lost.all.get(&number)
     }
+}
 
+impl Work<'_> {
     /// Forgets a lost message. Returns `false` if none has this number.
-    pub fn discard_lost(&mut self, lost: MessageNumber) -> bool {
+    pub(crate) fn discard_lost(&mut self, lost: MessageNumber) -> bool {
         let Some(message) = self.journal.lost.all.remove(&lost) else { return false }; // It is gone already.
-        stored::delete(&mut self.outputs, stored::numbered(LOST, lost.0));
+        stored::delete(self.outputs, stored::numbered(LOST, lost.0));
         self.outputs.then(AfterStored::Event(ClientEvent::LossEnded { with: message.to }));
         true
     }
@@ -153,9 +136,9 @@ impl ClientCore {
         let cause = match failure {
             Failure::Refused(refusal) => match refusal.code {
                 // A client that encrypts has then found its id in the history, with a ciphertext that it cannot compare.
-                ErrorCode::IdConflict if self.encryption.is_some() => {
+                ErrorCode::IdConflict if self.keys.is_some() => {
                     self.end_repeat(number);
-                    self.journal.messages.remove(number, &mut self.outputs);
+                    self.journal.messages.remove(number, self.outputs);
                     return;
                 }
                 ErrorCode::IdTooOld | ErrorCode::Expired => LossCause::TooOld,
@@ -170,14 +153,13 @@ impl ClientCore {
     /// Reports a message of the journal as lost, and takes it out of the outbox if it is being repeated.
     pub(crate) fn give_up_repeat(&mut self, number: MessageNumber, cause: LossCause) {
         self.end_repeat(number);
-        let Some(entry) = self.journal.messages.remove(number, &mut self.outputs) else { return }; // The journal has overflowed.
+        let Some(entry) = self.journal.messages.remove(number, self.outputs) else { return }; // The journal has overflowed.
         let mut lost = LostMessage::new(number, entry.to, entry.place.id, entry.place.sent_at, None, cause);
         if let Some(content) = entry.content {
             lost.body = Some(content.body);
             lost.durability = content.durability;
         } else {
-            let name =
-                MessageName { conversation: entry.conversation, id: lost.id, from: self.config.user.clone() };
+            let name = MessageName { conversation: entry.conversation, id: lost.id, from: self.me.clone() };
             self.outputs.store(StoreOperation::FindKept(name.clone()));
             self.journal.lost.sought.push((name, number));
             lost.cause = LossCause::TooOld;
@@ -190,7 +172,7 @@ impl ClientCore {
         {
             self.discard_lost(oldest);
         }
-        lost.store(&mut self.outputs);
+        lost.store(self.outputs);
         self.journal.lost.ends.extend(lost.end());
         self.journal.lost.all.insert(number, lost);
         self.outputs.then(AfterStored::Lost(number));
@@ -208,7 +190,7 @@ impl ClientCore {
             Some(content) => Draft::new(content).to_body().ok(),
             None => Body::new(kind, body.bytes().clone()).ok(),
         };
-        message.store(&mut self.outputs);
+        message.store(self.outputs);
         lost.ends.extend(message.end());
         let message = message.clone();
         if self.send_deletion_anew(&message) {
@@ -220,7 +202,7 @@ impl ClientCore {
     /// `false` for other messages, and if the outbox is full.
     fn send_deletion_anew(&mut self, lost: &LostMessage) -> bool {
         let Some(body) = lost.body.clone().filter(Draft::is_deletion) else { return false }; // It is no deletion.
-        self.outbox.accept(NewMessage::new(lost.to.clone(), body), None, &mut self.outputs).is_ok()
+        self.outbox.accept(NewMessage::new(lost.to.clone(), body), None, self.outputs).is_ok()
     }
 
     /// Tells the application of a lost message, once that is stored.
@@ -233,9 +215,9 @@ impl ClientCore {
 
     pub(super) fn end_repeat(&mut self, number: MessageNumber) {
         let outcome = Outcome::Failed(ErrorCode::NotAccepted.into());
-        match self.outbox.settle(number, outcome, &mut self.outputs) {
+        match self.outbox.settle(number, outcome, self.outputs) {
             Some(unsent) => {
-                self.encrypted_settled(&unsent, outcome);
+                self.outbox.release_keys(&unsent, outcome, self.keys.as_deref_mut(), self.me, self.outputs);
                 self.repeat_ended(&unsent.to);
             }
             None => self.drop_ciphertext(number),

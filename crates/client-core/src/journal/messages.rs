@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_client_base::StoredKeys;
 use iris_e2ee::{CollectTree, Malformed, Reader, Writer};
 use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{
@@ -13,11 +14,9 @@ use iris_types::{Body, ConversationId, Durability, Seq, Target, Timestamp};
 use super::place::{OwnEntry, Place};
 use super::readers::ReaderSets;
 use super::stored;
-use crate::MessageNumber;
-use crate::content::Draft;
-use crate::encryption::StoredKeys;
 use crate::outbox::Outbox;
 use crate::turn_outputs::TurnOutputs;
+use crate::{Draft, MessageNumber};
 
 const RECENT: &str = "j/message/";
 const OLDER: &str = "j/older/";

@@ -6,8 +6,10 @@
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
 //! - `erasure.rs`, `deleted.rs`: deleted and expired messages are forgotten, and the names of deleted ones are kept.
 //! - `clock.rs`: the stored lead of the server's clock, which delays that.
+//! - `keys.rs`: the readers of encrypted messages, and the members whom a restore has brought back.
 //!
-//! This file records what the rest of the client sees.
+//! [`Journal`] is the state. [`Work`] lends it the outbox and the keys for one call, and this file records what the rest of the
+//! client sees. Only the caller has the connection.
 
 mod clock;
 mod comparison;
@@ -15,6 +17,7 @@ mod cursor;
 mod deleted;
 mod departures;
 mod erasure;
+mod keys;
 mod losses;
 mod lost_message;
 mod messages;
@@ -24,13 +27,16 @@ mod repair;
 mod signs;
 mod stored;
 
+use iris_client_base::{ServerClock, StoredKeys};
+use iris_client_keys::Keys;
 use iris_protocol::client::Entry;
 use iris_types::request::Sent;
 use iris_types::{
     Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, MessageId,
-    Monotonic, UserId,
+    Monotonic, Timestamp, UserId,
 };
 
+pub(crate) use self::clock::{restore_clock, store_clock};
 pub(crate) use self::cursor::LastMessage;
 use self::deleted::Deleted;
 use self::departures::{Departures, Movement};
@@ -38,12 +44,14 @@ use self::losses::LostMessages;
 pub use self::lost_message::{LossCause, LostMessage};
 use self::messages::{Content, Messages};
 use self::place::{OwnEntry, Place};
-pub(crate) use self::readers::{Protection, Reader, Readers};
+pub(crate) use self::repair::RepairStep;
 use self::repair::Repairs;
 use self::signs::Signs;
 pub(crate) use self::stored::PREFIX;
-use crate::encryption::StoredKeys;
-use crate::{ClientCore, Now, QueryNumber, UnsentMessage};
+use crate::UnsentMessage;
+use crate::inbox::Inbox;
+use crate::outbox::Outbox;
+use crate::turn_outputs::TurnOutputs;
 
 /// The journal of a device, and the state of its repairs.
 #[derive(Debug, Default)]
@@ -54,11 +62,28 @@ pub(crate) struct Journal {
     pub(crate) deleted: Deleted,
     repairs: Repairs,
     signs: Signs,
-    /// `true` if nothing is recorded: see [`ClientCore::without_journal`].
+    /// `true` if nothing is recorded: see [`crate::ClientCore::without_journal`].
     is_off: bool,
 }
 
+/// The journal with the other parts of a client that it uses.
+pub(crate) struct Work<'a> {
+    pub(crate) journal: &'a mut Journal,
+    pub(crate) outbox: &'a mut Outbox,
+    /// `None` in a client that does not encrypt.
+    pub(crate) keys: Option<&'a mut Keys>,
+    pub(crate) outputs: &'a mut TurnOutputs,
+    pub(crate) random: &'a mut fastrand::Rng,
+    pub(crate) clock: &'a ServerClock,
+    pub(crate) inbox: &'a Inbox,
+    pub(crate) me: &'a UserId,
+}
+
 impl Journal {
+    pub(crate) const fn turn_off(&mut self) {
+        self.is_off = true;
+    }
+
     /// Reads the stored values whose names begin with [`PREFIX`].
     pub(crate) fn restore(mut stored: StoredKeys) -> Self {
         Self {
@@ -98,16 +123,7 @@ impl Journal {
     }
 }
 
-impl ClientCore {
-    /// Turns the journal off, so that the client neither repeats nor reports what a restore of the server loses. It is meant
-    /// for load generators, whose many devices would keep too much in memory.
-    #[must_use]
-    pub const fn without_journal(mut self) -> Self {
-        self.journal.is_off = true;
-        self.inbox.keeps_last_message = false;
-        self
-    }
-
+impl Work<'_> {
     /// Records a message that the server has acknowledged, in the transaction that settles it.
     pub(crate) fn record_sent(&mut self, unsent: &UnsentMessage, sent: &Sent) {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
@@ -127,7 +143,7 @@ impl ClientCore {
             content: Some(Content { body: unsent.body.clone(), durability, readers, stamped_end }),
             inbox_entry: OwnEntry::Unknown,
         };
-        self.journal.messages.add(unsent.number, entry, &mut self.outputs);
+        self.journal.messages.add(unsent.number, entry, self.outputs);
     }
 
     /// Records the departures and returns in entries that the inbox is about to take, and looks for signs of a restore.
@@ -151,42 +167,32 @@ impl ClientCore {
     /// Records the end of an own message from its inbox `entry`, which has settled it by now.
     pub(crate) fn record_end(&mut self, entry: &Entry) {
         if let Entry::OwnSent(own) = entry {
-            self.journal.messages.stamp(own, &mut self.outputs);
+            self.journal.messages.stamp(own, self.outputs);
         }
     }
 
     /// Records a removal or a departure that the server has just acknowledged, because its inbox entry may never come.
-    pub(crate) fn record_own_change(&mut self, query: QueryNumber, sent: &Sent) {
-        match self.queries.change_of(query) {
+    pub(crate) fn record_own_change(&mut self, change: Option<(ConversationId, GroupChange)>, sent: &Sent) {
+        match change {
             Some((group, GroupChange::Remove(user))) => self.record_own_departure(group, user, sent),
-            Some((group, GroupChange::Leave)) => {
-                self.record_own_departure(group, self.config.user.clone(), sent)
-            }
+            Some((group, GroupChange::Leave)) => self.record_own_departure(group, self.me.clone(), sent),
             _ => {}
         }
     }
 
-    /// Takes the steps of the journal that are due.
-    pub(crate) fn pump_journal(&mut self, now: Now) {
-        self.clock.store(&mut self.outputs);
-        let Some(agreed) = self.clock.agreed(now) else { return }; // The device has not logged in yet.
-        self.forget_ended(agreed);
-        if !self.link.is_ready() || !self.inbox.is_accepted() {
-            return; // The sync may still show a restore.
-        }
-        self.check_awaited_entries(now.monotonic);
-        self.pump_repairs(now);
+    /// Forgets the messages that are too old, unless a repair may need them, and those for which there is no room.
+    pub(crate) fn trim(&mut self, agreed: Timestamp) {
         if self.journal.repairs.is_empty() {
-            self.journal.messages.expire(agreed, &self.outbox, &mut self.outputs);
+            self.journal.messages.expire(agreed, self.outbox, self.outputs);
         }
-        self.journal.messages.trim(&self.outbox, &mut self.outputs);
+        self.journal.messages.trim(self.outbox, self.outputs);
     }
 
     fn record_own_departure(&mut self, group: ConversationId, user: UserId, sent: &Sent) {
         if !self.journal.is_off {
             let place =
                 Place { id: sent.id, seq: sent.seq, sent_at: sent.sent_at, after_entry: self.inbox.cursor() };
-            self.record_departure(group, user, self.config.user.clone(), place);
+            self.record_departure(group, user, self.me.clone(), place);
         }
     }
 
@@ -201,7 +207,7 @@ impl ClientCore {
         match change.and_then(|change| Movement::of(change, from)) {
             Some(Movement::Out(user)) => {
                 self.record_departure(*group, user, from.clone(), place);
-                self.journal.departures.settle(|it| it.place.id == *id, &mut self.outputs);
+                self.journal.departures.settle(|it| it.place.id == *id, self.outputs);
             }
             Some(Movement::In(user)) => self.record_join(*group, &user, &place),
             None => {}

@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_client_base::StoredKeys;
+use iris_client_keys::{Reader, Readers};
 use iris_e2ee::{Malformed, Writer};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{KeyEventNumber, Target, UserId};
+use iris_types::{KeyEventNumber, Target};
 
 use super::{Journal, stored};
 use crate::MessageNumber;
-use crate::encryption::StoredKeys;
 use crate::outbox::Outbox;
 use crate::turn_outputs::TurnOutputs;
 
@@ -19,28 +20,9 @@ const SETS: &str = "j/readers/";
 /// Number of a set that does not exist, for a message whose readers are not known.
 const UNKNOWN: u64 = 0;
 
-/// A user who gets the root key of a key epoch.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Reader {
-    pub(crate) user: UserId,
-    /// The beginning of the identity hash. `None` if the user has no device list.
-    pub(crate) identity: Option<[u8; 16]>,
-    /// Id of the invitation key that serves the user, or that the user's first identity names.
-    pub(crate) invitation: Option<[u8; 32]>,
-}
-
-/// All who get the root key of a key epoch.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Readers {
-    /// Ascending by name.
-    pub(crate) users: Vec<Reader>,
-    /// `true` if later members get the root key, too.
-    pub(crate) has_open_history: bool,
-}
-
 /// The form in which a message has gone to the server.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Protection {
+pub(super) enum Protection {
     PlainText,
     /// With the key event that the ciphertext names, if the device still has that.
     Encrypted(Option<KeyEventNumber>),
@@ -61,28 +43,6 @@ pub(super) struct ReaderSets {
     last_number: u64,
     /// Number of readers in all sets.
     count: usize,
-}
-
-impl Reader {
-    /// Returns `true` if `present` is this reader, with the same identity or invitation key.
-    fn is_still(&self, present: &Self) -> bool {
-        match self.invitation {
-            Some(_) if self.identity.is_none() => self.invitation == present.invitation,
-            None if self.identity.is_none() => self == present,
-            _ => self.identity == present.identity,
-        }
-    }
-}
-
-impl Readers {
-    /// Returns `true` if `present` has nobody who is not one of these readers.
-    fn include(&self, present: &Self) -> bool {
-        let is_included = |reader: &Reader| {
-            let at = self.users.binary_search_by(|former| former.user.cmp(&reader.user));
-            at.ok().and_then(|at| self.users.get(at)).is_some_and(|former| former.is_still(reader))
-        };
-        present.users.iter().all(is_included) && (self.has_open_history || !present.has_open_history)
-    }
 }
 
 impl ReaderSet {

@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_client_base::{RetryDelay, StoredKeys, new_message_id};
 use iris_types::limits::{GROUP_ROSTER_MAX, JOURNAL_KEPT_MS, JOURNAL_REQUESTS_IN_FLIGHT_MAX, PAGE_ITEMS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ReadRoster, Request, RequestId};
@@ -15,17 +16,22 @@ use iris_types::{
     Refusal, Target, Timestamp, UserId,
 };
 
+use super::Work;
 use super::comparison::{Comparison, Sought, Subject};
 use super::place::Place;
 use super::{LossCause, stored};
-use crate::content::Draft;
-use crate::core::new_message_id;
-use crate::encryption::StoredKeys;
-use crate::request::RequestPurpose;
 use crate::turn_outputs::AfterStored;
-use crate::{ClientCore, ClientEvent, MessageNumber, Now, Output, OwnMessage, UnsentMessage};
+use crate::{ClientEvent, Draft, MessageNumber, Now, OwnMessage, UnsentMessage};
 
 const REPAIRS: &str = "j/repair/";
+
+/// A step of a repair that only the holder of the connection can take.
+pub(crate) enum RepairStep {
+    /// Send this request for the repair of this conversation.
+    Ask(Target, Request),
+    /// Start over on a new connection: the server was restored, and has not said so. This inbox entry is from before that.
+    StartOver(Offset),
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Repairs {
@@ -109,9 +115,9 @@ impl Repairs {
     }
 }
 
-impl ClientCore {
+impl Work<'_> {
     /// Prepares the repairs for a new connection.
-    pub(crate) fn journal_logged_in(&mut self) {
+    pub(crate) fn logged_in(&mut self) {
         let repairs = &mut self.journal.repairs;
         repairs.in_flight = 0;
         repairs.due.clear();
@@ -121,14 +127,6 @@ impl ClientCore {
             repairs.all.insert(to, Repair { anchors_before, is_announced, ..Repair::default() });
         }
         self.await_entries();
-    }
-
-    /// Starts over on a new connection, after a restore that the server has not reported. The inbox entry `before` is from
-    /// before it.
-    pub(crate) fn restore_found(&mut self, before: Offset, now: Now) {
-        self.give_up(None, now);
-        self.start_over(ErrorCode::CursorInvalid.into(), now);
-        self.repair_all(before, now);
     }
 
     /// Has all conversations repaired. The inbox entry `before` is from before the restore.
@@ -192,7 +190,7 @@ impl ClientCore {
     ) {
         self.journal.repairs.in_flight = self.journal.repairs.in_flight.saturating_sub(1);
         let retry = answer.as_ref().err().filter(|refusal| refusal.code.is_retryable());
-        let retry = retry.map(|refusal| self.retry(*refusal, now));
+        let retry = retry.map(|refusal| RetryDelay::of_request(*refusal, now.monotonic, self.random));
         let repairs = &mut self.journal.repairs;
         let Some(repair) = repairs.all.get_mut(to).filter(|repair| repair.request == Some(request)) else {
             return; // Another restore has begun the repair again.
@@ -204,15 +202,13 @@ impl ClientCore {
             return;
         }
         repair.refusals = 0;
-        self.with_repair(to, |core, repair| core.take_answer(to, repair, answer));
+        self.with_repair(to, |work, repair| work.take_answer(to, repair, answer));
         self.journal.repairs.wake(to);
     }
 
-    /// Takes the steps of the repairs that are due, as far as their requests may leave.
-    pub(super) fn pump_repairs(&mut self, now: Now) {
-        while self.link.is_ready()
-            && !self.link.is_draining()
-            && self.journal.repairs.deadline().is_some_and(|at| at <= now.monotonic)
+    /// Takes the steps of the repairs that are due, up to the first that needs the connection.
+    pub(crate) fn step_repairs(&mut self, now: Now) -> Option<RepairStep> {
+        while self.journal.repairs.deadline().is_some_and(|at| at <= now.monotonic)
             && let Some((_, to)) = self.journal.repairs.due.pop_first()
         {
             let Some(repair) = self.journal.repairs.all.get(&to).filter(|repair| repair.request.is_none())
@@ -224,17 +220,27 @@ impl ClientCore {
                 && comparison.request(&to).is_none()
                 && !comparison.missing.is_empty();
             if has_loss && !repair.is_announced {
-                let before = repair.anchors_before;
-                return self.restore_found(before, now);
+                return Some(RepairStep::StartOver(repair.anchors_before));
             }
-            self.with_repair(&to, |core, repair| core.step_repair(&to, repair, now));
+            let mut request = None;
+            self.with_repair(&to, |work, repair| request = work.step_repair(&to, repair, now));
+            if let Some(request) = request {
+                return Some(RepairStep::Ask(to, request));
+            }
         }
+        None
+    }
+
+    /// Records the id under which the request of a [`RepairStep::Ask`] has left.
+    pub(crate) fn repair_asked(&mut self, to: &Target, id: RequestId) {
+        self.journal.repairs.in_flight += 1;
+        self.with_repair(to, |_, repair| repair.request = Some(id));
     }
 
     fn begin_repair(&mut self, to: Target, before: Offset, is_announced: bool) {
         let repairs = &mut self.journal.repairs;
         let anchors_before = repairs.all.get(&to).map_or(before, |repair| repair.anchors_before.min(before));
-        stored::put(&mut self.outputs, name(&to), |writer| {
+        stored::put(self.outputs, name(&to), |writer| {
             stored::write_target(writer, &to);
             writer.u64(anchors_before.0).u8(is_announced.into());
         });
@@ -247,23 +253,16 @@ impl ClientCore {
         let Some(mut repair) = self.journal.repairs.all.remove(to) else { return }; // The repair has ended.
         work(self, &mut repair);
         if repair.stage == Stage::Done {
-            stored::delete(&mut self.outputs, name(to));
+            stored::delete(self.outputs, name(to));
         } else {
             self.journal.repairs.all.insert(to.clone(), repair);
         }
     }
 
-    /// Sends the next request of a repair, or takes it to its next stage.
-    fn step_repair(&mut self, to: &Target, repair: &mut Repair, now: Now) {
+    /// Returns the next request of a repair, or takes it to its next stage.
+    fn step_repair(&mut self, to: &Target, repair: &mut Repair, now: Now) -> Option<Request> {
         if let Some(request) = self.next_request(to, repair, now) {
-            let id = self.requests.start(RequestPurpose::Repair(to.clone()), now.monotonic);
-            if let Some(connection) = self.link.ready() {
-                // These requests always fit a frame.
-                let _ = connection.request(id, &request);
-            }
-            repair.request = Some(id);
-            self.journal.repairs.in_flight += 1;
-            return;
+            return Some(request);
         }
         repair.stage = match repair.stage {
             Stage::New => {
@@ -279,11 +278,12 @@ impl ClientCore {
                 self.repeat_messages(to, repair, now);
                 Stage::Messages
             }
-            Stage::Messages if self.outbox.has_repeats(to) => return,
+            Stage::Messages if self.outbox.has_repeats(to) => return None,
             Stage::Messages => Stage::Leave,
             Stage::Leave | Stage::Done => Stage::Done,
         };
         self.journal.repairs.wake(to);
+        None
     }
 
     fn next_request(&mut self, to: &Target, repair: &mut Repair, now: Now) -> Option<Request> {
@@ -297,10 +297,9 @@ impl ClientCore {
             (Stage::Removals | Stage::Leave, &Target::Group(group)) => {
                 let user = self.next_removal(group, repair)?;
                 repair.removing = Some(user.clone());
-                let change =
-                    if user == self.config.user { GroupChange::Leave } else { GroupChange::Remove(user) };
+                let change = if user == *self.me { GroupChange::Leave } else { GroupChange::Remove(user) };
                 // Under its old id, applications would not get the change, although they have read the roster again.
-                let id = new_message_id(&self.clock, &mut self.random, now);
+                let id = new_message_id(self.clock, self.random, now);
                 Some(Request::ChangeGroup(ChangeGroup { id, group, change }))
             }
             _ => None,
@@ -329,7 +328,7 @@ impl ClientCore {
                     Ok(Answer::Sent(sent)) => self.record_own_departure(group, user, &sent),
                     // The inbox has shown that another device was faster.
                     _ if !self.lost_departures(group, repair).any(|lost| *lost == user) => {}
-                    Err(refusal) if refusal.code != ErrorCode::UnknownMember && user != self.config.user => {
+                    Err(refusal) if refusal.code != ErrorCode::UnknownMember && user != *self.me => {
                         self.report_brought_back(group, &user);
                     }
                     _ => self.forget_departure(group, &user),
@@ -343,7 +342,7 @@ impl ClientCore {
         let messages = self.journal.messages.all().filter(|(_, entry)| entry.to == *to);
         let mut sought = Vec::from_iter(messages.map(|(number, entry)| Sought {
             subject: Subject::Message(*number),
-            author: self.config.user.clone(),
+            author: self.me.clone(),
             place: entry.place,
         }));
         let mut displaced = Vec::new();
@@ -359,10 +358,10 @@ impl ClientCore {
     fn conclude_comparison(&mut self, to: &Target, comparison: &mut Comparison) {
         for (sought, seq, sent_at) in comparison.moved.drain(..) {
             if let Subject::Message(number) = sought.subject
-                && let Some(mut entry) = self.journal.messages.remove(number, &mut self.outputs)
+                && let Some(mut entry) = self.journal.messages.remove(number, self.outputs)
             {
                 entry.place = Place { seq, sent_at, after_entry: self.inbox.cursor(), ..entry.place };
-                self.journal.messages.add(number, entry, &mut self.outputs);
+                self.journal.messages.add(number, entry, self.outputs);
                 if !self.outbox.is_repeat(number) {
                     self.drop_ciphertext(number);
                 }
@@ -392,7 +391,7 @@ impl ClientCore {
         repair.stage = Stage::Removals;
         for user in Vec::from_iter(self.lost_departures(group, repair).cloned()) {
             let is_own_change = self.is_own_departure(group, &user);
-            let is_own_user = user == self.config.user;
+            let is_own_user = user == *self.me;
             if !repair.listed.contains(&user) || is_own_user && !is_own_change {
                 self.forget_departure(group, &user);
             } else if !is_own_user {
@@ -405,13 +404,13 @@ impl ClientCore {
     }
 
     fn is_own_departure(&self, group: ConversationId, user: &UserId) -> bool {
-        self.journal.departures.get(group, user).is_some_and(|departure| departure.author == self.config.user)
+        self.journal.departures.get(group, user).is_some_and(|departure| departure.author == *self.me)
     }
 
     /// Returns the next user whom this user has removed, or in the stage `Leave` this user.
     fn next_removal(&self, group: ConversationId, repair: &Repair) -> Option<UserId> {
         let is_next = |user: &&UserId| {
-            (**user == self.config.user) == (repair.stage == Stage::Leave)
+            (**user == *self.me) == (repair.stage == Stage::Leave)
                 && repair.listed.contains(user)
                 && self.is_own_departure(group, user)
         };
@@ -454,7 +453,7 @@ impl ClientCore {
             entry.content.clone().filter(|_| now.millis_since(place.id.timestamp()) <= JOURNAL_KEPT_MS);
         let content = content.ok_or(LossCause::TooOld)?;
         let has_new_reader = if content.readers.is_some() {
-            self.encryption.is_none()
+            self.keys.is_none()
         } else {
             let mut departures = self.journal.departures.of(entry.conversation);
             last_join > place.sent_at || departures.any(|it| it.is_brought_back && it.place.is_before(place))

@@ -5,14 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use iris_client_base::StoredKeys;
 use iris_e2ee::CollectTree;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::{ConversationId, MessageId, Monotonic, Offset, Seq, Target, Timestamp};
 
+use super::Work;
 use super::place::OwnEntry;
 use super::stored;
-use crate::ClientCore;
-use crate::encryption::StoredKeys;
 
 const AWAITED: &str = "j/awaited";
 
@@ -49,7 +49,7 @@ impl Signs {
     }
 }
 
-impl ClientCore {
+impl Work<'_> {
     /// Begins to wait for the inbox entries of the messages and departures that an earlier connection has acknowledged without them.
     pub(super) fn await_entries(&mut self) {
         let signs = &mut self.journal.signs;
@@ -65,12 +65,12 @@ impl ClientCore {
         }
         if awaits && self.journal.signs.awaited_after.is_none() {
             self.journal.signs.awaited_after = Some(cursor);
-            stored::put(&mut self.outputs, AWAITED.to_owned(), |writer| _ = writer.u64(cursor.0));
+            stored::put(self.outputs, AWAITED.to_owned(), |writer| _ = writer.u64(cursor.0));
         }
     }
 
     /// Has the conversations compared whose awaited entries have not come in time.
-    pub(super) fn check_awaited_entries(&mut self, now: Monotonic) {
+    pub(crate) fn check_awaited_entries(&mut self, now: Monotonic) {
         let signs = &mut self.journal.signs;
         let Some(after) = signs.awaited_after.filter(|_| self.inbox.is_synced()) else { return }; // Nothing is overdue.
         let is_first = signs.awaited_until.is_none();
@@ -86,11 +86,11 @@ impl ClientCore {
     pub(super) fn stop_awaiting_entries(&mut self) {
         self.journal.signs.awaited_until = None;
         if self.journal.signs.awaited_after.take().is_some() {
-            stored::delete(&mut self.outputs, AWAITED.to_owned());
+            stored::delete(self.outputs, AWAITED.to_owned());
             for entry in self.journal.messages.recent_mut().filter(|it| it.inbox_entry == OwnEntry::Awaited) {
                 entry.inbox_entry = OwnEntry::Settled;
             }
-            self.journal.departures.settle(|it| it.inbox_entry == OwnEntry::Awaited, &mut self.outputs);
+            self.journal.departures.settle(|it| it.inbox_entry == OwnEntry::Awaited, self.outputs);
         }
     }
 

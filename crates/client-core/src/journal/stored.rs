@@ -22,12 +22,12 @@
 //! A damaged value counts as missing. Bytes behind the fields are ignored, so that a later version can add some.
 
 use bytes::Bytes;
+use iris_client_base::StoredKeys;
 use iris_e2ee::{Malformed, Reader, Stored, Writer};
 use iris_types::{Body, BodyKind, Durability, MessageId, Offset, Seq, Target, Timestamp};
 
 use super::place::Place;
 use crate::StoreOperation;
-use crate::encryption::StoredKeys;
 use crate::turn_outputs::TurnOutputs;
 
 /// Beginning of the names of all values of the journal.

@@ -1,11 +1,13 @@
 //! The outbox's part in encryption. A message that waits for keys leaves the queue, but does not close its lane.
 
+use iris_client_keys::Keys;
+use iris_types::{Body, UserId};
 use iris_types::{MessageId, Target};
 
 use super::lane::LaneState;
 use super::{Outbox, State};
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{MessageNumber, UnsentMessage};
+use crate::{MessageNumber, Outcome, UnsentMessage};
 
 /// A message whose lane is open.
 pub(crate) struct Turn<'a> {
@@ -15,6 +17,20 @@ pub(crate) struct Turn<'a> {
 }
 
 impl Outbox {
+    /// Tells the keys that a message has left the outbox, and lets those behind it go on. Returns the body for the local
+    /// database if the message was encrypted.
+    pub(crate) fn release_keys(
+        &mut self,
+        unsent: &UnsentMessage,
+        outcome: Outcome,
+        keys: Option<&mut Keys>,
+        me: &UserId,
+        outputs: &mut TurnOutputs,
+    ) -> Option<Body> {
+        self.keys_ready(&unsent.to);
+        keys?.settled(unsent, outcome, self.is_empty_for(&unsent.to), me, outputs)
+    }
+
     /// Returns a message that was taken from the queue, `None` if its lane is closed or held.
     pub(crate) fn turn_of(&self, number: MessageNumber) -> Option<Turn<'_>> {
         let unsent =

@@ -1,11 +1,11 @@
 //! Refusals after which a message stays in the outbox: it is sent again later, gets a new id, or is searched for.
 
+use iris_client_base::RetryDelay;
 use iris_types::MessageId;
 
 use super::lane::LaneState;
 use super::{InDoubt, Outbox, Pending, State};
 use crate::MessageNumber;
-use crate::backoff::RetryDelay;
 use crate::turn_outputs::TurnOutputs;
 
 impl Outbox {

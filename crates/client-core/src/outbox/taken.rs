@@ -1,10 +1,10 @@
 //! Messages that the server has taken without answering Sent: accepted ones, guaranteed ones that lack a copy, and queued
 //! ones. The last two stay in their lanes, but do not close them: later messages are sent, and name them as predecessors.
 
+use iris_client_base::RetryDelay;
 use iris_types::{Durability, ErrorCode, MessageId, Monotonic, Target};
 
 use super::{InDoubt, Outbox, State};
-use crate::backoff::RetryDelay;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientEvent, MessageNumber, Outcome, UnsentMessage};
 

@@ -7,7 +7,7 @@ use iris_types::{ErrorCode, ReceiptPage, UserId};
 use super::{IdempotentChange, PendingQueries, PendingQuery, QueryKind, SendLookupResult, State};
 use crate::history::search_page;
 use crate::turn_outputs::TurnOutputs;
-use crate::{ClientEvent, HookQuery, Output, QueryNumber};
+use crate::{ClientEvent, HookQuery, QueryNumber};
 
 impl PendingQueries {
     /// Processes an answer to a query, or one page of it, and emits the events for the application. Returns `Some` only

@@ -9,7 +9,7 @@ use iris_client_core::{
 use iris_protocol::Versions;
 use iris_types::limits::EDITS_MAX;
 use iris_types::request::HistoryFrom;
-use iris_types::{Attributes, Body, BodyKind, ErrorCode, HistoryEntry, Refusal, Seq, Target};
+use iris_types::{Attributes, Body, BodyKind, ErrorCode, HistoryEntry, Seq, Target};
 
 use super::account::add;
 use super::chat::*;
@@ -212,7 +212,7 @@ fn file_whose_upload_the_server_has_dropped_fails_with_that_reason_and_holds_up_
     let invalid = Failure::from(ErrorCode::InvalidBody);
     let file = Draft::message("", None, Some(seal(b"menu").0)).unwrap();
     for (body, expected) in [(file, ContentError::UploadGone.into()), (text("no file"), invalid)] {
-        world.server.refuse_sends.push_back(Some(invalid));
+        world.server.refuse_sends.push_back(Some(ErrorCode::InvalidBody.into()));
         assert_eq!(failure(send(&mut world, ALICE, &to("bob"), body)), expected);
     }
     write(&mut world, ALICE, &to("bob"), "after");

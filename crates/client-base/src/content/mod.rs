@@ -1,0 +1,29 @@
+//! The content of messages beyond plain text. `docs/reference/content.md` has the schema.
+//!
+//! - `model.rs`, `cbor.rs`: the content, and its bytes.
+//! - `draft.rs`, `error.rs`: content on its way through the outbox.
+//! - `deletion.rs`: the messages that a deletion covers.
+//! - `shown.rs`: the form in which events carry content.
+//! - `formatting.rs`: styled pieces and mentions.
+//! - `file.rs`, `file_name.rs`, `media_type.rs`: the parts of files that need no network or disk.
+
+mod cbor;
+mod deletion;
+mod draft;
+mod error;
+mod file;
+mod file_name;
+mod formatting;
+mod media_type;
+mod model;
+mod shown;
+
+pub use deletion::Deletion;
+pub use draft::Draft;
+pub use error::ContentError;
+pub use file::{FileInfo, FileOpener, FileSealer};
+pub use file_name::clean_file_name;
+pub use formatting::{Piece, mentions, pieces};
+pub use media_type::{picture_type, safe_media_type};
+pub use model::{Content, Reference};
+pub use shown::{Details, has_ended, is_hidden, placeholder, show, show_as};

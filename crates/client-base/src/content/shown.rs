@@ -1,0 +1,124 @@
+//! The form in which applications get content: a reply or a file is a text that carries its details along, and a change of
+//! another message is no message.
+
+use bytes::Bytes;
+use iris_types::{Body, BodyKind, Shown, Timestamp, UserId};
+
+use super::file::FileInfo;
+use super::formatting::mentions;
+use super::model::{Content, Reference};
+
+/// All that a message of an event or of the history says beyond [`Body::as_text`].
+#[derive(Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Details {
+    /// The text. It is empty for a file without a caption, whose body has the file's name instead.
+    pub text: String,
+    pub reply_to: Option<Reference>,
+    pub file: Option<FileInfo>,
+    pub mentions: Vec<UserId>,
+    /// `true` if the history has given a later version of the text.
+    pub edited: bool,
+    /// The earlier of the ends that the author and the server have set.
+    pub expires_at: Option<Timestamp>,
+}
+
+impl Details {
+    /// Returns the details of a message with this body and time. They are empty if the body is no text.
+    #[must_use]
+    pub fn of(body: &Body, sent_at: Timestamp) -> Self {
+        let content = content_of(body);
+        let signed_end = content.as_ref().and_then(|content| content.signed_end(sent_at));
+        let Some(Content::Message { text, reply_to, file, .. }) = content else { return Self::default() };
+        Self {
+            mentions: mentions(&text),
+            text,
+            reply_to,
+            file,
+            edited: body.shown().is_some_and(|shown| shown.is_edited),
+            expires_at: signed_end.into_iter().chain(body.attributes().expires_at).min(),
+        }
+    }
+}
+
+/// Writes the references, never the text.
+impl std::fmt::Debug for Details {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Details")
+            .field("reply_to", &self.reply_to)
+            .field("file", &self.file)
+            .finish_non_exhaustive()
+    }
+}
+
+/// Returns the content of a body, also after [`show`].
+fn content_of(body: &Body) -> Option<Content> {
+    match body.shown() {
+        Some(shown) => Content::from_bytes(&shown.content),
+        None => Content::of(body),
+    }
+}
+
+/// Returns `true` if applications get no message for this body: it is a change of a message or of the timer, or a stub. The
+/// attributes count only while the content is unknown, because they are not signed.
+#[must_use]
+pub fn is_hidden(body: &Body) -> bool {
+    match body.kind() {
+        BodyKind::CONTENT | BodyKind::DOUBTFUL_CONTENT => Content::of(body).is_some_and(|it| it.is_change()),
+        BodyKind::CHANGE => body.as_stub().is_some(),
+        BodyKind::ENCRYPTED | BodyKind::NO_KEY | BodyKind::REJECTED | BodyKind::UNSUPPORTED => {
+            body.attributes().quiet || body.attributes().timer.is_some()
+        }
+        _ => false,
+    }
+}
+
+/// Returns `true` if the lifetime that the author has signed is over.
+pub fn has_ended(body: &Body, sent_at: Timestamp, now: Timestamp) -> bool {
+    body.kind().is_content()
+        && Content::of(body).and_then(|it| it.signed_end(sent_at)).is_some_and(|end| end <= now)
+}
+
+/// Replaces a body of content by the text that stands for it. Leaves other bodies as they are. A driver calls it for the
+/// messages that it reads from the database for the application.
+pub fn show(body: &mut Body) {
+    if body.kind().is_content()
+        && let Some(content) = Content::of(body)
+    {
+        show_as(body, &content, None);
+    }
+}
+
+/// Replaces a body by the text that stands for `content`. `edit` is the kind of the edit that has the text, if any.
+pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
+    let text = match content {
+        Content::Message { text, file: Some(file), .. } if text.is_empty() => file.name.clone(),
+        Content::Message { text, .. } | Content::Edit { text, .. } => text.clone(),
+        Content::Unknown { text, .. } => text.clone().unwrap_or_default(),
+        Content::Reaction { emoji, .. } => emoji.concat(),
+        Content::Deletion { .. } | Content::Timer { .. } => String::new(),
+    };
+    let kind = match body.kind() {
+        BodyKind::DOUBTFUL_CONTENT | BodyKind::DOUBTFUL_TEXT => BodyKind::DOUBTFUL_TEXT,
+        _ if edit == Some(BodyKind::DOUBTFUL_CONTENT) => BodyKind::DOUBTFUL_TEXT,
+        BodyKind::DRAFT => BodyKind::TEXT,
+        _ => BodyKind::DECRYPTED_TEXT,
+    };
+    let shown = match Body::new(kind, text.into()) {
+        Ok(text) if matches!(content, Content::Message { .. }) => {
+            Ok(text.with_shown(Shown::new(content.to_bytes().into(), edit.is_some())))
+        }
+        Ok(text) => Ok(text),
+        Err(_) => Body::new(BodyKind::UNSUPPORTED, Bytes::from_static(&[0])),
+    };
+    if let Ok(shown) = shown {
+        *body = shown.with_attributes(body.attributes().clone());
+    }
+}
+
+/// Returns a body of the kind `NO_KEY`, `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
+#[expect(clippy::expect_used, reason = "a zero byte is a valid body of any kind")]
+#[must_use]
+pub fn placeholder(kind: BodyKind) -> Body {
+    Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
+}

@@ -1,0 +1,76 @@
+//! Announces a change of the own device list in all conversations, the most recent first.
+//!
+//! Only the duty is stored. After a restart the device begins again, and the key logs show which conversations know.
+
+use std::collections::BTreeSet;
+
+use iris_types::limits::{ANNOUNCEMENTS_MAX, PAGE_ITEMS_MAX};
+use iris_types::request::{ConversationPage, ListConversations, Request};
+use iris_types::{ConversationId, MembershipStatus, Target, Timestamp, UserId};
+
+use super::fields::encode;
+use super::tag::Tag;
+use super::{ANNOUNCE, ConversationKeys};
+use crate::context::Context;
+
+#[derive(Debug, Default)]
+pub(super) struct Announcement {
+    /// The last conversation of the pages so far.
+    after: Option<ConversationId>,
+    /// `true` once the whole conversation list is read.
+    is_listed: bool,
+    /// The conversations that have not begun to announce, by the time of their last message.
+    left: BTreeSet<(Timestamp, ConversationId, Target)>,
+    under_way: Vec<ConversationId>,
+}
+
+impl ConversationKeys {
+    pub(super) fn begin_announcement(&mut self, cx: &mut Context<'_>) {
+        cx.put(ANNOUNCE.to_owned(), encode(|_| {}));
+        cx.requests.cancel(Tag::Conversations);
+        self.announcement = Some(Announcement::default());
+    }
+
+    /// Takes a page of the conversation list, `None` if the server has refused it.
+    pub(super) fn conversations_listed(&mut self, page: Option<ConversationPage>) {
+        let Some(announcement) = &mut self.announcement else { return }; // The announcement has ended.
+        let ConversationPage { items, more } =
+            page.unwrap_or(ConversationPage { items: Vec::new(), more: false });
+        let after = items.last().map(|item| item.conversation);
+        // A page that does not advance ends the list, so that a server cannot keep the device reading.
+        announcement.is_listed = !more || after <= announcement.after;
+        announcement.after = after;
+        let joined = items.into_iter().filter(|item| item.standing == MembershipStatus::Member);
+        announcement
+            .left
+            .extend(joined.map(|it| (it.last.sent_at, it.conversation, it.with.target(it.conversation))));
+    }
+
+    /// Lets the next conversations announce the change.
+    pub(super) fn announce(&mut self, me: &UserId, cx: &mut Context<'_>) {
+        let Some(mut announcement) = self.announcement.take() else { return }; // Nothing has changed.
+        if !announcement.is_listed {
+            let list = ListConversations { after: announcement.after, limit: PAGE_ITEMS_MAX as u16 };
+            cx.requests.ask(Tag::Conversations, Request::ListConversations(list));
+        }
+        announcement
+            .under_way
+            .retain(|id| self.all.get(id).is_some_and(|conversation| conversation.must_announce));
+        while announcement.is_listed
+            && announcement.under_way.len() < ANNOUNCEMENTS_MAX
+            && let Some((_, _, target)) = announcement.left.pop_last()
+        {
+            let id = target.conversation(me);
+            let conversation = self.conversation(id, &target);
+            (conversation.must_announce, conversation.is_refused) = (true, false);
+            conversation.read_key_log();
+            self.due.insert(id);
+            announcement.under_way.push(id);
+        }
+        if announcement.is_listed && announcement.under_way.is_empty() {
+            cx.delete(ANNOUNCE.to_owned());
+        } else {
+            self.announcement = Some(announcement);
+        }
+    }
+}

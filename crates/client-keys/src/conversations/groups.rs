@@ -1,0 +1,420 @@
+//! The server's roster, and the queries by which the user admits others or changes a group.
+//!
+//! An invitation is signed first, and then requested. The stored intention is settled against the roster afterwards, in the
+//! same way after a success, a refusal and a crash: the user is admitted if the roster has them, and withdrawn if not.
+
+use std::collections::BTreeSet;
+
+use iris_client_base::QueryNumber;
+use iris_e2ee::{Admissions, CollectTree};
+use iris_types::keys::KeyEvent;
+use iris_types::limits::{PAGE_ITEMS_MAX, QUERIES_MAX};
+use iris_types::request::{ReadRoster, Request, Sent};
+use iris_types::{ConversationId, ErrorCode, GroupChange, Policy, Seq, Target, UserId};
+
+use super::halt::{Halt, Step};
+use super::state::roster::{GroupQuery, Roster};
+use super::state::{Conversation, Record, Trusted, Work};
+use super::tag::{Asked, Tag};
+use crate::users::Moment;
+use crate::{
+    Alarm, ConversationEncryption, EncryptionEvent, EncryptionFailure, Keys, Readiness, Turn, WaitReason,
+};
+
+impl Conversation {
+    pub(super) fn roster(&self, w: &mut Work<'_>) -> Step<Roster> {
+        let (group, state) = match &self.target {
+            Target::Group(group) => (*group, &self.roster),
+            Target::User(other) => {
+                let users = [(other.clone(), true), (w.me.clone(), true)].into_iter().collect_tree();
+                return Ok(Roster { users, has_open_history: false });
+            }
+        };
+        if !state.has_users {
+            let after = state.roster.users.keys().next_back().cloned();
+            let read = ReadRoster { group, after, limit: PAGE_ITEMS_MAX as u16 };
+            w.cx.requests
+                .ask(Tag::Conversation(self.id, Asked::Roster(state.round)), Request::ReadRoster(read));
+        }
+        if !state.has_policy {
+            w.cx.requests
+                .ask(Tag::Conversation(self.id, Asked::Group(state.round)), Request::ReadGroup { group });
+        }
+        (state.has_users && state.has_policy).then(|| state.roster.clone()).ok_or(Halt::Server)
+    }
+
+    /// Raises an alarm for each member who is not in `next`. Halts if this device's user is one.
+    pub(super) fn report_not_admitted(
+        &mut self,
+        w: &mut Work<'_>,
+        roster: &Roster,
+        next: &Admissions,
+    ) -> Step {
+        for user in
+            roster.users.keys().filter(|user| roster.is_member(user) && !next.users.contains_key(*user))
+        {
+            let is_explained =
+                self.record.admitting.contains_key(user) || self.journaled.brought_back.contains(user);
+            if is_explained && user != w.me {
+                continue;
+            }
+            // The admission can be newer than the last read of the key log.
+            if !std::mem::replace(&mut self.roster.is_confirmed, true) {
+                self.read_key_log();
+                self.follow(w)?;
+            }
+            if user == w.me {
+                return Err(Halt::Waits(WaitReason::NotAdmitted));
+            }
+            if self.is_back_by_a_restore(user) {
+                self.journaled.returned.push(user.clone());
+            } else if self.roster.reported.insert(user.clone()) {
+                w.alarm(Alarm::NotAdmitted { conversation: self.id, user: user.clone() });
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns `true` if a change by this user has yet to be signed.
+    pub(super) fn has_own_change(&self) -> bool {
+        !self.record.admitting.is_empty() || self.record.opens_history.is_some()
+    }
+
+    fn has_query_about(&self, user: &UserId) -> bool {
+        let is_about = |query: &GroupQuery| matches!(query, GroupQuery::Held(it) | GroupQuery::Released(it) if it == user);
+        self.queries.values().any(is_about)
+    }
+
+    /// Returns `true` if a user whom this user wanted in the group is there, or may still get there.
+    pub(super) fn is_admitting(&self, user: &UserId, roster: &Roster) -> bool {
+        roster.users.contains_key(user) || self.has_query_about(user)
+    }
+
+    /// Returns `true` if a held invitation or addition would rely on an admission that another device may still withdraw.
+    /// A key event of this device prevents that: it comes before the withdrawal and ends the right to it, or it is refused.
+    pub(super) fn needs_own_signature(&self, next: &Admissions, roster: &Roster) -> bool {
+        self.queries.values().any(|query| {
+            matches!(query, GroupQuery::Held(user) if next.users.contains_key(user)
+                && !roster.users.contains_key(user)
+                && !self.planning.secured.contains(user))
+        })
+    }
+
+    /// Accepts the key log for a group's creator if the admissions at which the device has begun have only founders.
+    pub(super) fn compare_founders(&mut self) {
+        let founders = self.trusted.as_mut().filter(|trusted| trusted.awaits_first_admissions());
+        if let Some((founders, first)) = founders.zip(self.reading.first_users.as_ref()) {
+            founders.is_applied = first.iter().all(|user| {
+                founders.admissions.users.contains_key(user) || self.record.removed_founders.contains(user)
+            });
+        }
+    }
+
+    /// Updates the admissions that this device has signed, for a key event that replaces the admissions by `next`.
+    pub(super) fn carry_signed(&mut self, event: &KeyEvent, next: &Admissions) {
+        let is_own = self.own_event.as_ref().is_some_and(|own| own.is(event));
+        let before = self.admissions.as_ref().filter(|_| is_own);
+        let Record { admitting, signed, .. } = &mut self.record;
+        signed.extend(
+            admitting.keys().filter(|user| before.is_some_and(|it| !it.users.contains_key(*user))).cloned(),
+        );
+        signed.retain(|user| is_own && admitting.contains_key(user) && next.users.contains_key(user));
+        self.planning.secured.extend(admitting.keys().filter(|_| is_own).cloned());
+        self.planning.secured.retain(|user| next.users.contains_key(user));
+    }
+
+    /// Forgets the intentions whose queries have ended, because the admissions agree with them.
+    pub(super) fn own_changes_applied(&mut self) {
+        if self.has_own_change() {
+            let mut admitting = std::mem::take(&mut self.change().admitting);
+            admitting.retain(|user, _| self.has_query_about(user));
+            self.record.signed.retain(|user| admitting.contains_key(user));
+            self.record.admitting = admitting;
+            let is_changing = self.queries.values().any(|query| matches!(query, GroupQuery::Policy { .. }));
+            self.record.opens_history = self.record.opens_history.filter(|_| is_changing);
+        }
+    }
+
+    /// Answers the queries for the state of encryption, once the roster and the device lists are read.
+    pub(super) fn answer_state_queries(&mut self, w: &mut Work<'_>) -> Step {
+        if self.queries.values().any(|query| *query == GroupQuery::State) {
+            let (roster, mut is_read) = (self.roster(w)?, true);
+            for user in roster.users.keys().filter(|user| roster.is_member(user)) {
+                is_read &=
+                    w.users.lists().contains_key(user) || w.users.read_since(user, Moment::START, &mut w.cx);
+            }
+            is_read.then_some(()).ok_or(Halt::Server)?;
+            self.answer_state(w, &roster);
+        }
+        Ok(())
+    }
+
+    pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
+        if self.queries.values().all(|query| *query != GroupQuery::State) {
+            return;
+        }
+        let admitted = self.admissions.as_ref().map(|admissions| &admissions.users);
+        let is_reader = |user: &&UserId| {
+            admitted.is_none_or(|users| users.contains_key(*user)) && !self.record.departed.contains(*user)
+        };
+        let users = roster.users.keys().chain(
+            admitted
+                .into_iter()
+                .flat_map(|users| users.iter().filter(|(_, it)| it.since.is_none()).map(|(user, _)| user)),
+        );
+        let readers: BTreeSet<UserId> =
+            users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect_tree();
+        let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
+        self.readers.unstored.presented.clone_from(&unconfirmed);
+        let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
+        let is_left_out = |user: &UserId| {
+            let is_unknown =
+                self.admissions.as_ref().is_some_and(|admissions| !admissions.users.contains_key(user));
+            is_unknown || self.record.departed.contains(user)
+        };
+        let has_keys =
+            |user: &UserId| w.users.lists().get(user).is_some_and(|list| list.devices().next().is_some());
+        let first_keys = self.first_keys(w, roster);
+        let has_first_key = |user: &UserId| first_keys.iter().any(|key| key.user == *user);
+        let state = ConversationEncryption {
+            with: self.target.clone(),
+            encrypted_from: self.record.encrypted_after.and_then(Seq::next),
+            allows_plain_text: self.writes_plain_text(),
+            without_keys: members().filter(|user| !has_keys(user) && !has_first_key(user)).collect(),
+            not_admitted: members().filter(is_left_out).collect(),
+            unconfirmed,
+            confirmed_by: self.readers.first_seen_from.clone(),
+            undecrypted: self.waiting.expected(),
+        };
+        for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
+            if !first_keys.is_empty() {
+                let notice = crate::KeysEvent::FirstKeys {
+                    query,
+                    with: self.target.clone(),
+                    first_keys: first_keys.clone(),
+                };
+                w.cx.outputs.event(notice);
+            }
+            w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
+        }
+        self.repeat_resets(w);
+    }
+
+    fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
+        match &query {
+            GroupQuery::Admit(user) | GroupQuery::Held(user) => {
+                self.change().admitting.insert(user.clone(), None);
+                if matches!(query, GroupQuery::Admit(_)) {
+                    self.user_admitted(user);
+                }
+            }
+            // The server's policy is the other condition, so a refusal or a crash opens nothing.
+            GroupQuery::Policy { is_open: true } => self.change().opens_history = Some(true),
+            _ => {}
+        }
+        if query.needs_re_key() || query == GroupQuery::State {
+            self.read_again();
+        }
+        self.queries.insert(number, query);
+    }
+
+    /// Processes the end of a change. `seq` is `None` if the server has not written one.
+    fn end_query(&mut self, number: QueryNumber, is_done: bool, seq: Option<Seq>) {
+        match self.queries.remove(&number) {
+            Some(GroupQuery::Released(user)) => drop(self.change().admitting.insert(user, seq)),
+            // The server may hide the removal from the key log and the roster.
+            Some(GroupQuery::Remove(user)) if is_done => {
+                if let Some(trusted) = self.trusted.as_mut().filter(|trusted| !trusted.is_applied)
+                    && trusted.admissions.users.remove(&user).is_some()
+                {
+                    self.unsaved.admissions = true;
+                    self.record.removed_founders.insert(user.clone());
+                }
+                if !self.has_query_about(&user) {
+                    self.change().admitting.remove(&user);
+                }
+                self.change().removed.insert(user.clone());
+                self.own_removal_done(&user, seq);
+                self.depart(user);
+            }
+            Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
+            _ => return,
+        }
+        self.read_again();
+    }
+
+    pub(super) fn read_again(&mut self) {
+        self.roster.forget();
+        self.read_key_log();
+        self.is_refused = false;
+    }
+}
+
+/// The fate of a query that has waited for the MLS group to be up to date.
+#[derive(Clone, Copy, Debug)]
+pub enum WaitingQuery {
+    /// Its change is signed, and its request may leave.
+    Released(QueryNumber),
+    /// It has got its last event, and its request must not leave.
+    Ended(QueryNumber),
+}
+
+impl Keys {
+    /// Notes a query that creates a group.
+    pub fn creation_asked(&mut self, number: QueryNumber, members: Vec<UserId>, policy: Policy) {
+        self.conversations.founders.insert(number, (members, policy));
+    }
+
+    /// Notes a query that changes a group. Returns `true` if its request has to wait for a key event.
+    pub fn change_asked(&mut self, number: QueryNumber, group: ConversationId, change: &GroupChange) -> bool {
+        let keys = &mut self.conversations;
+        let query = match change {
+            GroupChange::Invite(user) | GroupChange::Add(user) => GroupQuery::Held(user.clone()),
+            GroupChange::Remove(user) => GroupQuery::Remove(user.clone()),
+            GroupChange::SetPolicy(policy) => {
+                GroupQuery::Policy { is_open: policy.allows(Policy::OPEN_HISTORY) }
+            }
+            _ => return false,
+        };
+        let conversation = keys.conversation(group, &Target::Group(group));
+        if conversation.writes_plain_text() {
+            return false;
+        }
+        let is_held = query.needs_re_key();
+        conversation.begin_query(number, query);
+        keys.changes.insert(number, group);
+        keys.due.insert(group);
+        is_held
+    }
+
+    /// Processes the end of a query, if it has created or changed a group.
+    pub fn group_query_ended(
+        &mut self,
+        number: QueryNumber,
+        is_done: bool,
+        sent: Option<&Sent>,
+        me: &UserId,
+    ) {
+        let keys = &mut self.conversations;
+        if let Some(group) = keys.changes.remove(&number) {
+            keys.conversation(group, &Target::Group(group)).end_query(
+                number,
+                is_done,
+                sent.map(|sent| sent.seq),
+            );
+            keys.due.insert(group);
+        }
+        let Some(((members, policy), sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
+        let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
+        // The server knows the id from the request on, so the device may already have followed a false key log.
+        let users =
+            members.into_iter().chain([me.clone()]).map(|user| (user, Default::default())).collect_tree();
+        let admissions = Admissions { history_from: None, users };
+        (conversation.trusted, conversation.unsaved.admissions) =
+            (Some(Trusted { admissions, ..Trusted::default() }), true);
+        conversation.compare_founders();
+        conversation.confirm();
+        // The creator admits itself. That creates the MLS group at once, so that nobody has to take the roster on trust.
+        conversation.change().admitting.insert(me.clone(), None);
+        conversation.record.opens_history = Some(policy.allows(Policy::OPEN_HISTORY));
+        conversation.planning.ready = None;
+        keys.due.insert(sent.conversation);
+    }
+
+    pub(crate) fn allow_plain_text(
+        &mut self,
+        query: QueryNumber,
+        with: &Target,
+        is_allowed: bool,
+        turn: &mut Turn<'_>,
+    ) {
+        self.with_conversation(with, turn, |conversation, w| {
+            if is_allowed && conversation.record.encrypted_after.is_some() {
+                return w.cx.fail(query, EncryptionFailure::AlreadyEncrypted);
+            }
+            conversation.change().allows_plain_text = is_allowed;
+            conversation.old_clients.are_left_out = !is_allowed;
+            conversation.has_sends &= !is_allowed;
+            w.cx.done(query);
+        });
+    }
+
+    /// Begins a query that admits a user, or without one a query for the conversation's state.
+    pub(crate) fn ask_conversation(
+        &mut self,
+        query: QueryNumber,
+        target: &Target,
+        admitted: Option<UserId>,
+        turn: &mut Turn<'_>,
+    ) {
+        self.with_conversation(target, turn, |conversation, w| {
+            if conversation.queries.len() >= QUERIES_MAX {
+                return w.cx.refuse(query, ErrorCode::Busy.into());
+            }
+            conversation.begin_query(query, admitted.map_or(GroupQuery::State, GroupQuery::Admit));
+        });
+        self.wake(target, turn.me);
+    }
+
+    /// Ends or releases the queries that have waited for the MLS group to be up to date.
+    pub fn end_waiting_queries(
+        &mut self,
+        target: &Target,
+        readiness: &Readiness,
+        turn: &mut Turn<'_>,
+    ) -> Vec<WaitingQuery> {
+        let result = &readiness.to_step();
+        let lacks_keys = matches!(result, Err(Halt::Waits(WaitReason::NoKeys { .. })));
+        let mut releases = result.is_ok();
+        let (ended, admitted) = self.with_conversation(target, turn, |conversation, _| {
+            // Nothing has to be signed in a group that cannot be encrypted yet. The intention stays stored until it can.
+            releases |= lacks_keys && !conversation.is_encrypted();
+            let ended: Vec<_> =
+                conversation.queries.extract_if(.., |_, query| query.needs_re_key()).collect();
+            let admitted = conversation.admissions.iter().flat_map(|admissions| admissions.users.keys());
+            let admitted = admitted
+                .chain(conversation.readers.admitted.iter().filter(|_| conversation.admissions.is_none()));
+            let admitted: BTreeSet<UserId> = admitted.filter(|_| !ended.is_empty()).cloned().collect_tree();
+            for (number, query) in &ended {
+                match (query, result) {
+                    (GroupQuery::Held(user), _) if releases => {
+                        drop(conversation.queries.insert(*number, GroupQuery::Released(user.clone())))
+                    }
+                    // A failed query must not admit anybody later.
+                    (GroupQuery::Admit(user), Err(_)) => drop(conversation.change().admitting.remove(user)),
+                    _ => {}
+                }
+            }
+            (ended, admitted)
+        });
+        let mut queries = Vec::new();
+        for (number, query) in ended {
+            if releases && matches!(query, GroupQuery::Held(_)) {
+                queries.push(WaitingQuery::Released(number));
+                continue;
+            }
+            queries.push(WaitingQuery::Ended(number));
+            self.conversations.changes.remove(&number);
+            self.with_conversation(target, turn, |_, w| match result {
+                Ok(()) | Err(Halt::Waits(WaitReason::Unconfirmed { .. })) if matches!(&query, GroupQuery::Admit(user) if admitted.contains(user)) => {
+                    w.cx.done(number)
+                }
+                Ok(()) => w.cx.fail(number, EncryptionFailure::NotMember),
+                Err(Halt::Refused(refusal)) => w.cx.refuse(number, *refusal),
+                Err(Halt::Waits(reason)) if reason.is_old_server(w.me) => {
+                    w.cx.refuse(number, ErrorCode::UnknownOpcode.into())
+                }
+                Err(Halt::Waits(WaitReason::NoKeys { .. })) => w.cx.fail(number, EncryptionFailure::NoKeys),
+                Err(Halt::Waits(WaitReason::NotApproved)) => {
+                    w.cx.fail(number, EncryptionFailure::NotApproved)
+                }
+                Err(Halt::Waits(WaitReason::IdentityChanged { .. })) => {
+                    w.cx.fail(number, EncryptionFailure::SafetyNumberChanged)
+                }
+                Err(Halt::Waits(WaitReason::Unconfirmed { .. })) => w.cx.fail(number, EncryptionFailure::Unconfirmed),
+                Err(_) => w.cx.fail(number, EncryptionFailure::KeysUnavailable),
+            });
+        }
+        queries
+    }
+}

@@ -1,0 +1,85 @@
+//! The rule by which a genuine text is marked as doubtful. `docs/reference/e2ee.md` has it as rule 12.
+//!
+//! A key that has left its device list still signs. So a text by such a key counts only in a key epoch whose admissions had
+//! the key. Signing out, renewing and resetting then mark nothing, and cannot be used to write later.
+
+use std::collections::BTreeSet;
+
+use iris_e2ee::{Admissions, CollectTree, Decrypted, IdentityHash, Member, MlsGroup, RootKey, Withdrawal};
+use iris_types::UserId;
+use iris_types::planted::{Bug, is_planted};
+
+use super::apply::lists_of;
+use super::encrypted::{Encrypted, Source};
+use super::halt::Step;
+use super::state::{Conversation, Work};
+use crate::users::Users;
+
+/// A decrypted message, and the identity of its author whose device list has the signature's key.
+pub(super) struct Verified {
+    pub(super) message: Decrypted,
+    pub(super) identity: IdentityHash,
+}
+
+/// The keys that have decrypted a message.
+#[derive(Clone, Copy)]
+pub(super) enum Keys<'a> {
+    /// Sender keys, which only a leaf can use. The flag says that the key epoch has a withdrawn leaf of the author.
+    Sender {
+        has_withdrawn_leaf: bool,
+    },
+    Root(&'a RootKey),
+}
+
+impl Conversation {
+    /// Returns `true` if a message has to be marked. Halts only with a root key, because a sender key can be used once.
+    pub(super) fn is_doubtful(
+        &self,
+        w: &mut Work<'_>,
+        message: &Encrypted<'_>,
+        verified: &Verified,
+        keys: Keys<'_>,
+        source: Source,
+    ) -> Step<bool> {
+        let user = message.from;
+        let Decrypted { device, key, withdrawn, .. } = &verified.message;
+        let is_former = w.users.is_former(user, verified.identity);
+        let is_new = source != Source::History;
+        if *withdrawn == Some(Withdrawal::Lost) && !is_planted(Bug::LostDeviceUnmarked)
+            || is_new
+                && self.is_dropping(user, message.seq)
+                && !self.known_users.may_be_back(w.users, user, verified.identity)
+            || (is_new || !is_former) && w.users.blocks_sending(user)
+            || is_former && w.users.doubts_former(user, verified.identity)
+        {
+            return Ok(true);
+        }
+        if withdrawn.is_none() && !is_former {
+            return Ok(false);
+        }
+        let was_admitted = match keys {
+            Keys::Sender { has_withdrawn_leaf } => !has_withdrawn_leaf,
+            Keys::Root(root) => {
+                let signer = Member { user: user.clone(), device: device.clone(), key: *key };
+                let admissions = self.proven_admissions(w, root)?;
+                admissions.and_then(|it| admitted_identity(w.users, &it, &signer)) == Some(verified.identity)
+            }
+        };
+        Ok(!was_admitted || is_planted(Bug::RetiredDeviceMarked))
+    }
+
+    /// Returns the users who have a leaf in `group` that the current admissions show as withdrawn.
+    pub(super) fn users_with_withdrawn_leaves(&self, w: &Work<'_>, group: &MlsGroup) -> BTreeSet<UserId> {
+        let is_withdrawn = |leaf: &&Member| {
+            self.admissions.as_ref().and_then(|it| admitted_identity(w.users, it, leaf)).is_none()
+        };
+        group.members().filter(is_withdrawn).map(|leaf| leaf.user.clone()).collect_tree()
+    }
+}
+
+/// Returns the identity as whose device the admissions have `device`. `None` if they lack it, or show it as withdrawn.
+fn admitted_identity(users: &Users, admissions: &Admissions, device: &Member) -> Option<IdentityHash> {
+    let mark = admissions.users.get(&device.user)?.list?;
+    let list = admissions.list_of(device, &lists_of(users, &device.user))?;
+    (!list.was_withdrawn_by(device, mark.entry)).then(|| list.identity())
+}

@@ -1,0 +1,416 @@
+//! Brings the MLS group up to date before this device encrypts: decides on admissions and devices, and makes the key event.
+
+use std::collections::BTreeSet;
+
+use iris_e2ee::{
+    Addressee, Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError,
+};
+use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
+use iris_types::limits::{
+    DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS, SMALL_CONVERSATION_USERS_MAX,
+    WELCOME_WAIT_MS,
+};
+use iris_types::planted::{Bug, is_planted};
+use iris_types::{ErrorCode, KeyEventNumber, Target, Timestamp, UserId};
+
+use super::apply::{knows, lists_of};
+use super::halt::{Halt, Step};
+use super::state::roster::Roster;
+use super::state::writing::OwnKeyEvent;
+use super::state::{Conversation, Work};
+use super::tag::Asked;
+use crate::WaitReason;
+use crate::users::Moment;
+
+impl Conversation {
+    /// Succeeds if the MLS group has the right devices, so that messages can be encrypted.
+    pub(super) fn prepare_to_write(&mut self, w: &mut Work<'_>) -> Step {
+        if w.users.is_checking() {
+            return Err(Halt::Server);
+        }
+        if self.planning.poll_at.take_if(|at| *at <= w.cx.now).is_some() {
+            self.poll();
+            self.follow(w)?;
+        }
+        let is_refused = self.planning.refused.take() == Some(self.last());
+        if is_refused || self.record.ahead.is_some() && self.planning.poll_at.is_none() {
+            // The server has refused the message, or has delivered one that names a later key event, but shows none.
+            self.poll_later(w);
+        }
+        let prepared = self.re_key_if_needed(w);
+        match (&prepared, self.planning.poll_at) {
+            (Ok(()), Some(at)) => return Err(Halt::Until(at)),
+            (Ok(()), None) => {
+                self.planning
+                    .prekeys
+                    .retain(|(_, is_for_welcome), prekey| prekey.is_none() || !is_for_welcome);
+                (self.planning.since, self.planning.create_at) = (None, None);
+                self.own_changes_applied();
+            }
+            (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
+            (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.poll_at = None,
+            _ => {}
+        }
+        prepared
+    }
+
+    fn poll_later(&mut self, w: &mut Work<'_>) {
+        self.planning.poll_at = Some(w.pause(self.planning.polls));
+        self.planning.polls = self.planning.polls.saturating_add(1);
+    }
+
+    /// Reads again the keys for which messages wait.
+    pub(super) fn poll(&mut self) {
+        (self.planning.since, self.planning.poll_at) = (None, None);
+        if self.admissions.is_some() || matches!(self.target, Target::Group(_)) {
+            self.read_key_log();
+        }
+    }
+
+    fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {
+        let since = *self.planning.since.get_or_insert_with(|| w.users.moment());
+        let roster = self.roster(w)?;
+        let mut next = self.next_users(w, &roster)?;
+        self.wait_for_old_clients(w, &roster, since)?;
+        self.report_not_admitted(w, &roster, &next)?;
+        self.check_readers(w, &next, &roster)?;
+        if self.group.is_none()
+            && self.admissions.is_some()
+            && next.users.len() > SMALL_CONVERSATION_USERS_MAX
+        {
+            if self.planning.create_at.is_none() {
+                // An earlier request has not named the other members as helpers.
+                let record = self.change();
+                (record.welcome_needed_in, record.welcome_asked_in) = (record.epoch, KeyEventNumber::ZERO);
+            }
+            let at = *self.planning.create_at.get_or_insert(w.cx.now.plus_millis(WELCOME_WAIT_MS));
+            if w.cx.now < at {
+                return Err(Halt::Until(at));
+            }
+        }
+        let read = self.read_lists(w, &next, &roster, since);
+        if read != Err(Halt::Server) {
+            self.report_old_clients(w, next.users.keys());
+        }
+        read?;
+        let has_changed = self.update_admissions(w, &mut next, &roster);
+        let (missing, mut surplus) = self.differences(w, &next);
+        let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect_tree();
+        let mut add = self.claim(w, &missing, true)?;
+        add.truncate((MLS_GROUP_DEVICES_MAX + surplus.len()).saturating_sub(leaves.len().max(1)));
+        surplus.extend(add.iter().map(Prekey::member).filter(|device| leaves.contains(device)).cloned());
+        surplus.retain(|device| match next.users.contains_key(&device.user) {
+            true => !is_planted(Bug::FormerDeviceKept),
+            false => !is_planted(Bug::FormerMemberKept),
+        });
+        let lacks_boxes = self.lacks_boxes(w, &next);
+        let is_due = lacks_boxes && self.has_sends
+            || self.planning.is_regular && self.needs_regular_re_key(w)
+            || self.record.must_re_key
+            || self.needs_own_signature(&next, &roster);
+        if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
+            if self.planning.is_regular {
+                self.begin_period(w);
+            }
+            self.planning.boxes_fit_until = Timestamp::default();
+            if !lacks_boxes {
+                self.note_reach(w, &next, &roster);
+            }
+            return Ok(());
+        }
+        self.make_key_event(w, &next, &add, &surplus)
+    }
+
+    /// Returns the next admissions, with the former terms.
+    fn next_users(&self, w: &Work<'_>, roster: &Roster) -> Step<Admissions> {
+        if !roster.is_member(w.me) {
+            return Err(Halt::Refused(ErrorCode::NotMember.into()));
+        }
+        let mut next = self.admissions.clone().unwrap_or_else(|| {
+            let trusted = self.trusted.as_ref().filter(|_| matches!(self.target, Target::Group(_)));
+            let is_trusted =
+                |user: &&UserId| trusted.is_none_or(|it| it.admissions.users.contains_key(*user));
+            let users =
+                roster.users.keys().filter(is_trusted).map(|user| (user.clone(), Admission::default()));
+            Admissions { history_from: None, users: users.collect_tree() }
+        });
+        next.users.retain(|user, admission| {
+            let is_own = self.record.admitting.contains_key(user) && self.record.signed.contains(user);
+            let is_withdrawn = is_own && !self.is_admitting(user, roster);
+            let stays = if admission.since.is_some() { roster.is_member(user) } else { !is_withdrawn };
+            stays && !self.record.departed.contains(user)
+        });
+        if is_planted(Bug::RosterTrusted) {
+            roster.users.keys().for_each(|user| _ = next.users.entry(user.clone()).or_default());
+        }
+        // The first admissions have nobody but the founders, so that the group's creator recognises them.
+        let admitting = self.record.admitting.keys().filter(|_| self.admissions.is_some());
+        // A departed user is first dropped, so that all members see that the admission is a new one.
+        for user in
+            admitting.filter(|user| self.is_admitting(user, roster) && !self.record.departed.contains(*user))
+        {
+            if next.users.len() < Admissions::USERS_MAX && user != w.me {
+                next.users.entry(user.clone()).or_default();
+            }
+        }
+        Ok(next)
+    }
+
+    /// Has the device lists read that the next admissions need, and checks that nothing waits for a person.
+    fn read_lists(&self, w: &mut Work<'_>, next: &Admissions, roster: &Roster, since: Moment) -> Step {
+        let mut is_read = true;
+        if let Target::User(user) = &self.target
+            && self.has_sends
+            && !w.users.is_strict()
+            && !w.users.lists().contains_key(user)
+        {
+            w.users.want_first_key(user);
+        }
+        let awaited = match &self.target {
+            Target::User(user) if self.planning.polls > 0 => Some(user),
+            _ => None,
+        };
+        let awaited = awaited
+            .filter(|user| !w.users.lists().contains_key(*user) && w.users.invitation_id(user).is_none());
+        for (user, admission) in next.users.iter().filter(|(user, _)| awaited.is_none_or(|it| it == *user)) {
+            let is_new = self.admissions.as_ref().is_none_or(|old| !old.users.contains_key(user));
+            let enters = admission.since.is_none() && roster.is_member(user);
+            let is_known =
+                admission.list.map_or(w.users.lists().contains_key(user), |it| knows(w.users, user, it));
+            let is_outdated = admission.since.is_some() && self.is_key_outdated(w, user, *admission);
+            if is_new || enters || is_outdated || self.group.is_none() || self.planning.is_regular {
+                is_read &= w.users.read_since(user, since, &mut w.cx);
+            } else if admission.since.is_some() && !is_known {
+                let since = if admission.list.is_some() { self.reading.since } else { None };
+                is_read &= w.users.read_since(user, since.unwrap_or(Moment::START), &mut w.cx);
+            }
+        }
+        if !is_read {
+            return Err(Halt::Server);
+        }
+        if let Target::User(user) = &self.target
+            && !w.users.lists().contains_key(user)
+            && self.box_key(w, user, next.users.get(user).copied().unwrap_or_default()).is_none()
+        {
+            let waits = Halt::Waits(WaitReason::NoKeys { user: user.clone() });
+            return Err(if w.users.is_known(user) {
+                waits
+            } else {
+                Halt::Refused(ErrorCode::UnknownUser.into())
+            });
+        }
+        for (user, admission) in next.users.iter().filter(|(user, _)| roster.is_member(user)) {
+            w.users.expect_identity(user, admission.list, &mut w.cx);
+        }
+        let members = next.users.keys().filter(|user| roster.is_member(user));
+        let changed = members.chain(&self.record.doubted).find(|user| w.users.blocks_sending(user));
+        changed.map_or(Ok(()), |user| Err(Halt::Waits(WaitReason::IdentityChanged { user: user.clone() })))
+    }
+
+    /// Sets the terms of the next admissions. Returns `true` if they differ in a way that needs a key event.
+    fn update_admissions(&self, w: &Work<'_>, next: &mut Admissions, roster: &Roster) -> bool {
+        let (number, old) = (self.next(), self.admissions.as_ref());
+        let own = old.map_or(Some(KeyEventNumber::ZERO), |old| {
+            let own = old
+                .users
+                .get(w.me)
+                .filter(|own| !own.has_other_identity(w.users.lists().get(w.me).map(ListMark::of)));
+            own?.since
+        });
+        let oldest = own.into_iter().chain(next.history_from).fold(number, KeyEventNumber::min);
+        let is_open = self.record.opens_history.unwrap_or(next.history_from.is_some() || old.is_none());
+        let history_from = (is_open && roster.has_open_history).then_some(oldest);
+        let mut has_changed = history_from.is_some() != next.history_from.is_some()
+            || old.is_none_or(|old| !old.users.keys().eq(next.users.keys()));
+        next.history_from = history_from;
+        for (user, admission) in &mut next.users {
+            let before = old.and_then(|old| old.users.get(user)).copied();
+            let is_member = roster.is_member(user);
+            // A restore can have cut the list of a former identity, whose lost entries nobody will send again.
+            let is_former = |mark: ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
+            let is_unknown =
+                admission.list.is_some_and(|mark| !knows(w.users, user, mark) && !is_former(mark));
+            let list =
+                w.users.lists().get(user).filter(|_| !is_unknown && (is_member || admission.list.is_none()));
+            if is_member {
+                admission.since.get_or_insert(history_from.unwrap_or(number));
+            }
+            if let Some(list) = list {
+                let mark = ListMark::of(list);
+                if is_member && admission.has_other_identity(Some(mark)) {
+                    admission.since = Some(number);
+                }
+                has_changed |= is_member
+                    && admission
+                        .list
+                        .is_none_or(|old| !old.names(list) || list.has_withdrawn_after(old.entry));
+                admission.list = Some(mark);
+            }
+            has_changed |= before.is_none_or(|before| before.since != admission.since);
+        }
+        has_changed
+    }
+
+    /// Returns the devices that need a Welcome, and those that have to leave the MLS group.
+    fn differences(&self, w: &Work<'_>, next: &Admissions) -> (Vec<Member>, BTreeSet<Member>) {
+        let own = w.users.own().map(|own| own.key.member());
+        let leaves: BTreeSet<&Member> = self.group.iter().flat_map(MlsGroup::members).collect_tree();
+        let asks = |device: &Member| {
+            self.record
+                .requests
+                .values()
+                .any(|request| request.device == *device && request.wishes.wants_welcome)
+        };
+        let is_idle = |device: &Member| {
+            self.planning.is_regular
+                && Some(device) != own
+                && !w.users.active(&device.user).contains(&device.device)
+        };
+        let (mut missing, mut wanted) = (Vec::new(), BTreeSet::new());
+        for (user, admission) in next.users.iter().filter(|(_, admission)| admission.since.is_some()) {
+            let Some((mark, list)) = admission.list.zip(w.users.lists().get(user)) else { continue }; // The user has no devices.
+            for device in DeviceList::devices(list).filter(|device| mark.names(list) && !is_idle(device)) {
+                wanted.insert(device);
+                // A list that is shorter than the admissions know it may still have a lost device.
+                if Some(device) != own
+                    && mark.entry <= list.newest()
+                    && (!leaves.contains(device) || asks(device))
+                {
+                    missing.push(device.clone());
+                }
+            }
+        }
+        (missing, leaves.difference(&wanted).copied().cloned().collect_tree())
+    }
+
+    /// Returns the valid prekeys of `devices`, which are sorted by user.
+    pub(super) fn claim(
+        &self,
+        w: &mut Work<'_>,
+        devices: &[Member],
+        wants_one_time: bool,
+    ) -> Step<Vec<Prekey>> {
+        let claimed = |device: &Member| self.planning.prekeys.get(&(device.clone(), wants_one_time));
+        let unclaimed: Vec<Member> =
+            devices.iter().filter(|device| claimed(device).is_none()).cloned().collect();
+        for devices in
+            unclaimed.chunk_by(|a, b| a.user == b.user).flat_map(|all| all.chunks(DEVICES_PER_USER_MAX))
+        {
+            let (user, names) = (devices[0].user.clone(), devices.iter().map(|device| device.device.clone()));
+            let claim = ClaimPrekeys { user, devices: names.collect(), wants_one_time };
+            self.request(
+                w,
+                Asked::Prekeys(devices.to_vec(), wants_one_time),
+                KeyRequest::ClaimPrekeys(claim),
+            );
+        }
+        let prekeys = devices.iter().filter_map(|device| claimed(device)?.clone());
+        if unclaimed.is_empty() { Ok(prekeys.collect()) } else { Err(Halt::Server) }
+    }
+
+    pub(super) fn claimed(
+        &mut self,
+        w: &Work<'_>,
+        devices: Vec<Member>,
+        wants_one_time: bool,
+        got: &[ClaimedPrekey],
+    ) {
+        for device in devices {
+            let prekey = got.iter().find(|got| got.device == device.device).and_then(|got| {
+                let list = w.users.lists().get(&device.user)?;
+                Prekey::verify(list, &got.device, &got.signed, got.one_time.as_deref(), w.cx.time).ok()
+            });
+            let prekey = prekey.filter(|prekey| *prekey.member() == device);
+            self.planning.prekeys.insert((device, wants_one_time), prekey);
+        }
+    }
+
+    fn make_key_event(
+        &mut self,
+        w: &mut Work<'_>,
+        next: &Admissions,
+        add: &[Prekey],
+        remove: &BTreeSet<Member>,
+    ) -> Step {
+        let boxes = self.plan_boxes(w, next)?;
+        let boxes: Vec<Addressee<'_>> =
+            boxes.iter().map(|it| Addressee { key: &it.key, earlier: &it.earlier }).collect();
+        let own = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?;
+        let (signer, lists) = (own.key.member(), lists_of(w.users, w.me));
+        let checked = match &self.admissions {
+            Some(old) => old.check_next(next, self.next(), signer, &lists),
+            None => next.check_signer(signer, &lists).map(drop),
+        };
+        checked.map_err(|_| Halt::Waits(WaitReason::NotAdmitted))?;
+        let remove: Vec<Member> = remove.iter().cloned().collect();
+        let (kind, prepared) = match &self.group {
+            Some(group) => (KeyEventKind::REKEYED, group.re_key(self.last(), add, &remove, w.cx.random)),
+            None => {
+                (KeyEventKind::CREATED, MlsGroup::create(self.id, self.last(), own.key, add, w.cx.random))
+            }
+        };
+        let renews = self.group.is_none() || add.is_empty() || !remove.is_empty();
+        let prepared = prepared.and_then(|it| it.with_boxes(&boxes, next, w.cx.random));
+        match prepared.and_then(|it| it.signed_after(self.admissions.as_ref(), kind, own.key, next)) {
+            Ok(prepared) => {
+                let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());
+                (event.pending, event.renews) = (Some(prepared.pending), renews);
+                return Err(self.put(w, event));
+            }
+            Err(ReKeyError::CannotAdd(device)) => drop(self.planning.prekeys.insert((device, true), None)),
+            Err(ReKeyError::TooLarge | ReKeyError::TooManyDevices) if !add.is_empty() => {
+                let left_out =
+                    add.iter().skip(add.len() / 2).map(|prekey| ((prekey.member().clone(), true), None));
+                self.planning.prekeys.extend(left_out);
+            }
+            Err(_) if self.group.is_some() => (self.group, self.unsaved.group) = (None, true),
+            Err(_) => return Err(Halt::Refused(ErrorCode::GroupFull.into())),
+        }
+        Err(w.next_turn())
+    }
+
+    /// Records that a `CREATED` or `REKEYED` of this device is in the key log.
+    pub(super) fn own_re_key_applied(&mut self, w: &Work<'_>, renews: bool) {
+        self.planning.prekeys.retain(|_, prekey| prekey.is_none());
+        if let Some(trusted) = self.trusted.as_mut().filter(|_| self.admissions.is_none()) {
+            trusted.is_applied = true;
+        }
+        if renews {
+            self.change().must_re_key = false;
+            self.begin_period(w);
+        }
+    }
+
+    fn begin_period(&mut self, w: &Work<'_>) {
+        let record = self.change();
+        record.re_keyed_at = w.cx.time;
+        record.sent_since_re_key = 0;
+        self.planning.is_regular = false;
+    }
+
+    /// Returns `true` if the end of this device's period needs a key event although nothing has changed. With a key backup
+    /// that depends on the age of the key epoch, because a thief of this device would also have the secrets that open its boxes.
+    fn needs_regular_re_key(&self, w: &Work<'_>) -> bool {
+        let Some((epoch, (age_ms, _))) = self.epochs.get(&self.record.epoch).zip(self.period(w)) else {
+            return true; // The device is outside the key epoch.
+        };
+        !w.users.config().key_backup || w.cx.time.millis_since(epoch.began_at) >= age_ms
+    }
+
+    /// Returns `true` if this device's period has ended, so that it reads all device lists again.
+    pub(super) fn is_re_key_due(&self, w: &Work<'_>) -> bool {
+        self.period(w).is_some_and(|(age_ms, messages)| {
+            w.cx.time.millis_since(self.record.re_keyed_at) >= age_ms
+                || self.record.sent_since_re_key >= messages
+        })
+    }
+
+    /// Returns the length of this device's period, in milliseconds and in own messages. `None` without an MLS group.
+    fn period(&self, w: &Work<'_>) -> Option<(u64, u32)> {
+        let devices = self.group.as_ref()?.members().count();
+        let (_, age_ms, messages) = RE_KEY_PERIODS.iter().find(|(most, ..)| devices <= *most)?;
+        // Up to a quarter shorter, so that devices that have joined together do not re-key together.
+        let jitter_ms = age_ms / 1_024 * u64::from(w.users.own()?.key.member().key.0[0] ^ self.id.0[0]);
+        Some((age_ms - jitter_ms, *messages))
+    }
+}

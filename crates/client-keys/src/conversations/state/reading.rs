@@ -1,0 +1,137 @@
+//! The progress of the reads of a key log: of new key events, of earlier ones, and of those that a check needs.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use bytes::Bytes;
+use iris_e2ee::{Admissions, ListMark, RootKey};
+use iris_types::keys::{KeyEvent, KeyLogPage};
+use iris_types::limits::{EARLIER_KEY_EVENTS_MAX, EARLIER_KEY_EVENTS_PAGE};
+use iris_types::{KeyEventNumber, UserId};
+
+use crate::users::Moment;
+
+/// Progress of reading a key log.
+#[derive(Debug, Default)]
+pub(crate) struct Reading {
+    /// `true` if a read has to begin, after the one that is on its way.
+    pub(crate) is_wanted: bool,
+    pub(crate) is_asked: bool,
+    /// `true` if the server has refused a read for good.
+    pub(crate) is_refused: bool,
+    /// The page that has arrived, and was not looked at.
+    pub(crate) page: Option<KeyLogPage>,
+    /// Time at which the last page was looked at. A device list that was read since has all devices in it.
+    pub(crate) since: Option<Moment>,
+    pub(crate) events: VecDeque<KeyEvent>,
+    /// Ranges of the key event that is being applied or checked, by its number, start and length.
+    pub(crate) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
+    /// The users of the admissions at which the device has begun. The answer to a group's creation can come after them.
+    pub(crate) first_users: Option<Vec<UserId>>,
+    /// Users whom a trusted member admits in a replaced key log, by key events that can be from before the device began.
+    pub(crate) early_users: BTreeSet<UserId>,
+    pub(crate) grants: Option<GrantCheck>,
+    pub(crate) earlier: EarlierEvents,
+    /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
+    pub(crate) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
+    /// The key event at which the search for the beginning goes on.
+    pub(crate) search: Option<KeyEventNumber>,
+    /// The key event for which the key log was read once more, because a message has named it.
+    pub(crate) awaited: KeyEventNumber,
+    /// `true` once an alarm has said that a message belongs to another key log.
+    pub(crate) is_fork_reported: bool,
+}
+
+/// The earlier key events that were read last. They are not stored.
+#[derive(Debug, Default)]
+pub(crate) struct EarlierEvents {
+    /// The latest read last, with `None` for one that the server withholds. A head grows until it has the admissions.
+    pub(crate) events: VecDeque<(KeyEventNumber, Option<KeyEvent>)>,
+    /// The key event up to which the key log has no `CREATED`.
+    pub(crate) searched: KeyEventNumber,
+}
+
+impl EarlierEvents {
+    /// Takes the key events from `first` on. There are none after a refusal.
+    pub(crate) fn take_page(&mut self, first: KeyEventNumber, events: Vec<KeyEvent>) {
+        for event in events.into_iter().take(EARLIER_KEY_EVENTS_PAGE.into()) {
+            self.insert(event.number, Some(event));
+        }
+        self.insert(first, None);
+    }
+
+    /// Takes the bytes of a key event from the position `from` on. They are empty after a refusal.
+    pub(crate) fn take_bytes(&mut self, number: KeyEventNumber, from: u32, bytes: &[u8]) {
+        let Some((_, place)) = self.events.iter_mut().find(|(known, _)| *known == number) else {
+            return; // The key event has made room for others, and is read again.
+        };
+        match place {
+            Some(event) if event.head.len() != from as usize => {}
+            Some(event) if !bytes.is_empty() => event.head = [&event.head[..], bytes].concat().into(),
+            _ => *place = None,
+        }
+    }
+
+    fn insert(&mut self, number: KeyEventNumber, event: Option<KeyEvent>) {
+        if self.events.iter().all(|(known, _)| *known != number) {
+            if self.events.len() >= EARLIER_KEY_EVENTS_MAX {
+                self.events.pop_front();
+            }
+            self.events.push_back((number, event));
+        }
+    }
+}
+
+/// Progress of the check for one user's root keys.
+#[derive(Debug)]
+pub(crate) struct GrantCheck {
+    pub(crate) asker: (UserId, ListMark),
+    pub(crate) roots: BTreeMap<KeyEventNumber, RootKey>,
+    /// The last key event that was checked, and the last one that has to be.
+    pub(crate) after: KeyEventNumber,
+    pub(crate) end: KeyEventNumber,
+    pub(crate) events: VecDeque<KeyEvent>,
+    /// The admissions that valid key events have led to.
+    pub(crate) admissions: Option<Admissions>,
+    /// The key epochs whose root keys have given their proofs, and are not granted yet.
+    pub(crate) proven: Vec<KeyEventNumber>,
+    pub(crate) granted: Vec<KeyEventNumber>,
+}
+
+impl GrantCheck {
+    pub(crate) fn take_page(&mut self, after: KeyEventNumber, page: KeyLogPage) {
+        if after != self.after || !self.events.is_empty() {
+            return; // The page was for an earlier check.
+        }
+        let numbers = std::iter::successors(after.next(), |number| number.next());
+        let events = page.events.into_iter().zip(numbers);
+        self.events = events.map_while(|(event, number)| (event.number == number).then_some(event)).collect();
+        if self.events.is_empty() {
+            self.end = after;
+        }
+    }
+
+    pub(crate) fn is_at(&self, number: KeyEventNumber) -> bool {
+        self.events.front().is_some_and(|event| event.number == number)
+    }
+
+    pub(crate) fn grant(&mut self) {
+        let (user, list) = &self.asker;
+        let admission = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
+        let admission = admission.filter(|it| it.list.is_some_and(|mark| mark.identity == list.identity));
+        if let Some(since) = admission.and_then(|admission| admission.since) {
+            self.granted.extend(self.proven.extract_if(.., |epoch| since <= *epoch));
+        }
+    }
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct LogCheck {
+    /// `true` once the server has answered a read of the key log on this connection.
+    pub(crate) has_answer: bool,
+    /// `true` if the server has refused the last read, as it does for a user who is only invited.
+    pub(crate) was_refused: bool,
+    /// `true` while a read for this check is under way.
+    pub(crate) is_reading: bool,
+    /// `true` if the server has lost key events, until the outbox is told.
+    pub(crate) has_lost: bool,
+}

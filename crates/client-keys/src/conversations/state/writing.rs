@@ -1,0 +1,90 @@
+//! The progress of this device's next key event, from its plan until it is read from the key log.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use iris_e2ee::{KeyEventHash, Member, Pending, Prekey, RootKey};
+use iris_types::keys::{KeyEvent, KeyEventKind};
+use iris_types::{KeyEventNumber, Monotonic, Refusal, Timestamp, UserId};
+
+use crate::conversations::fields::decode;
+use crate::users::Moment;
+
+/// The facts that were gathered for the next key event.
+#[derive(Debug, Default)]
+pub(crate) struct Planning {
+    /// The version of the device lists with which nothing had to change. `None` if that is to be checked.
+    pub(crate) ready: Option<u64>,
+    /// Time until which every member's key is known to have a box in the current key epoch.
+    pub(crate) boxes_fit_until: Timestamp,
+    /// Root keys for the first boxes of the next key event. `None` for one that the key backup lacks.
+    pub(crate) earlier_roots: BTreeMap<KeyEventNumber, Option<RootKey>>,
+    /// Time at which the device began to prepare. The lists of users who enter the MLS group are read after it.
+    pub(crate) since: Option<Moment>,
+    /// `true` if a regular re-key is due.
+    pub(crate) is_regular: bool,
+    /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
+    pub(crate) prekeys: BTreeMap<(Member, bool), Option<Prekey>>,
+    /// Users who have been admitted ever since a key event of this device, so that no other device withdraws them.
+    pub(crate) secured: BTreeSet<UserId>,
+    /// Time at which a device that has asked for a Welcome creates an MLS group.
+    pub(crate) create_at: Option<Monotonic>,
+    /// The key event that a refused message has named.
+    pub(crate) refused: Option<KeyEventNumber>,
+    /// Number of times in a row that reading keys again has not helped.
+    pub(crate) polls: u32,
+    /// Time at which the keys are read again.
+    pub(crate) poll_at: Option<Monotonic>,
+}
+
+/// State of a conversation about users whose clients do not encrypt. It is not stored.
+#[derive(Debug, Default)]
+pub(crate) struct OldClients {
+    /// The users whom the last notice has named.
+    pub(crate) reported: Vec<UserId>,
+    /// `true` if the user or the server has forbidden plain text, so that encryption begins without these users.
+    pub(crate) are_left_out: bool,
+}
+
+/// A key event that is to follow the last one that the device has applied. It is dropped with the next, whoever wrote it.
+#[derive(Debug)]
+pub(crate) struct OwnKeyEvent {
+    pub(crate) kind: KeyEventKind,
+    pub(crate) bytes: Bytes,
+    pub(crate) hash: [u8; 32],
+    pub(crate) notify: Vec<UserId>,
+    /// The secrets of a `CREATED` or `REKEYED`. Only these kinds are stored, because the others can be made again.
+    pub(crate) pending: Option<Pending>,
+    /// `true` if the key event replaces this device's keys in the MLS group.
+    pub(crate) renews: bool,
+    pub(crate) progress: Progress,
+}
+
+#[derive(Debug)]
+pub(crate) enum Progress {
+    Unsent,
+    /// The next attempt begins at this time.
+    Paused(Monotonic),
+    /// The parts whose answers are missing.
+    Parts(BTreeSet<u16>),
+    Sent,
+    /// Only the key log shows if the key event is there, because a refusal can be that of a repeated request.
+    Answered(Result<(), Refusal>),
+}
+
+impl OwnKeyEvent {
+    pub(crate) fn new(kind: KeyEventKind, bytes: Bytes, notify: Vec<UserId>) -> Self {
+        let hash = KeyEventHash::of(&bytes).0;
+        Self { kind, bytes, hash, notify, pending: None, renews: false, progress: Progress::Unsent }
+    }
+
+    pub(crate) fn from_stored(stored: &[u8]) -> Option<Self> {
+        let ((([kind], renews), bytes), pending) = decode(stored)?;
+        Some(Self { pending: Some(pending), renews, ..Self::new(KeyEventKind(kind), bytes, Vec::new()) })
+    }
+
+    /// Returns `true` if `event` of the key log is this one.
+    pub(crate) fn is(&self, event: &KeyEvent) -> bool {
+        self.hash == event.hash
+    }
+}

@@ -1,0 +1,140 @@
+//! Messages that have passed without being decrypted. They are tried again when keys arrive.
+
+use std::collections::BTreeSet;
+
+use iris_client_base::placeholder;
+use iris_e2ee::CollectTree;
+use iris_types::limits::{
+    ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
+    WANTED_ROOT_KEYS_MAX,
+};
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Seq, UserId};
+
+use super::content::inherit;
+use super::encrypted::{Decryption, Encrypted, Source};
+use super::halt::Step;
+use super::state::waiting::is_from;
+use super::state::{Conversation, Work};
+use super::stored::encode_waiting;
+
+impl Conversation {
+    /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.
+    fn keys_expected_from(&self, w: &Work<'_>) -> Option<KeyEventNumber> {
+        self.entitled_from(w).filter(|_| self.record.repeats < ROOT_KEY_REPEATS_MAX)
+    }
+
+    /// Keeps a message that was not decrypted. `result` is `None` if the time for it ran out.
+    ///
+    /// Returns the body for the application. The message is tried again even if no key is expected, because another device
+    /// of the user may still add that to the key backup.
+    pub(super) fn wait_for_keys(
+        &mut self,
+        w: &mut Work<'_>,
+        message: InboxMessage,
+        result: Option<&Decryption>,
+    ) -> Body {
+        if !self.waiting.has(message.seq) {
+            // The repetitions begin again, so that each message has all of them.
+            (self.change().repeats, self.waiting.repeat_at) = (0, None);
+        }
+        w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode_waiting(&message));
+        self.waiting.expected_from = self.keys_expected_from(w);
+        let lacks_key = matches!(result, Some(Decryption::NoKey));
+        let is_expected = !lacks_key || is_from(message.body.key_event(), self.waiting.expected_from);
+        let body = if is_expected { message.body.clone() } else { placeholder(BodyKind::NO_KEY) };
+        self.waiting.insert(message, lacks_key);
+        if result.is_none() {
+            self.waiting.retry(w.users.moment());
+        }
+        while (self.waiting.len() > UNDECRYPTED_MAX || self.waiting.bytes > UNDECRYPTED_BYTES_MAX)
+            && let Some((&oldest, _)) = self.waiting.messages.first_key_value()
+        {
+            self.stop_waiting(w, oldest);
+        }
+        body
+    }
+
+    pub(super) fn stop_waiting(&mut self, w: &mut Work<'_>, seq: Seq) {
+        self.waiting.remove(seq);
+        w.cx.delete(self.name(format_args!("waiting/{seq}")));
+    }
+
+    /// Forgets all waiting messages, because their `seq` can now belong to others.
+    pub(super) fn forget_waiting(&mut self, w: &mut Work<'_>) {
+        // The server may have lost the requests, or their answers.
+        let record = self.change();
+        (record.asked_roots, record.repeats) = Default::default();
+        while let Some((&seq, _)) = self.waiting.messages.first_key_value() {
+            self.stop_waiting(w, seq);
+        }
+    }
+
+    /// Goes on with the pass over the waiting messages, and plans the next request for their keys.
+    pub(super) fn retry_waiting(&mut self, w: &mut Work<'_>) -> Step {
+        if self.waiting.repeat_at.take_if(|at| *at <= w.cx.now).is_some() {
+            let record = self.change();
+            record.asked_roots.clear();
+            record.repeats += 1;
+            self.waiting.retry(w.users.moment());
+            self.read_key_log();
+            self.follow(w)?;
+        }
+        while let Some((since, next)) = self.waiting.pass {
+            let Some((message, _)) = self.waiting.messages.range(next..).next().map(|(_, it)| it.clone())
+            else {
+                self.waiting.pass = None;
+                self.shared_roots.clear();
+                self.forget_answered();
+                self.drop_passed_epochs(w);
+                break;
+            };
+            let seq = message.seq;
+            match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
+                Decryption::Final(body, _) => {
+                    self.stop_waiting(w, seq);
+                    w.cx.report_decrypted(InboxMessage { body: inherit(body, &message.body), ..message });
+                }
+                result => self.waiting.insert(message, matches!(result, Decryption::NoKey)),
+            }
+            self.waiting.pass = seq.next().map(|next| (since, next));
+        }
+        self.waiting.expected_from = self.keys_expected_from(w);
+        let repeats = self.record.repeats;
+        if self.waiting.is_empty() || repeats >= ROOT_KEY_REPEATS_MAX {
+            self.waiting.repeat_at = None;
+        } else {
+            self.waiting.repeat_at.get_or_insert(w.cx.now.plus_millis(ROOT_KEY_REPEAT_MS << (2 * repeats)));
+        }
+        Ok(())
+    }
+
+    /// Forgets the requests for root keys that no message needs any more.
+    fn forget_answered(&mut self) {
+        let named: BTreeSet<_> =
+            self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect_tree();
+        if !self.record.asked_roots.is_subset(&named) {
+            self.change().asked_roots.retain(|number| named.contains(number));
+        }
+    }
+
+    /// Returns the key events for whose root keys this device has to ask, and the authors of the messages that name them.
+    pub(super) fn wanted_roots(&self, w: &Work<'_>) -> (Vec<KeyEventNumber>, BTreeSet<UserId>) {
+        let (mut wanted, mut authors, asked) = (BTreeSet::new(), BTreeSet::new(), &self.record.asked_roots);
+        let from = self
+            .entitled_from(w)
+            .filter(|_| !self.waiting.is_retrying() && asked.len() < ASKED_ROOT_KEYS_MAX);
+        let lacking =
+            self.waiting.messages.values().rev().filter(|(_, lacks_key)| *lacks_key && from.is_some());
+        for (message, _) in lacking {
+            let named =
+                message.body.key_event().filter(|named| Some(*named) >= from && !asked.contains(named));
+            if let Some(named) =
+                named.filter(|named| wanted.len() < WANTED_ROOT_KEYS_MAX || wanted.contains(named))
+            {
+                wanted.insert(named);
+                authors.insert(message.from.clone());
+            }
+        }
+        (wanted.into_iter().collect(), authors)
+    }
+}

@@ -1,0 +1,292 @@
+//! The intake: a queue in the table of all that has arrived and is not folded yet.
+//!
+//! An arrival is stored in the transaction that moves the cursor, and deleted in the one that stores its effects. So a kill
+//! between the two loses nothing. While the intake is long, the device acknowledges nothing, so that the server stops pushing.
+
+use iris_client_base::{MessageName, MessageNumber, StoreOperation, TableOperation, TableRow, is_hidden};
+use iris_e2ee::{Malformed, Reader, Writer};
+use iris_types::limits::{TIMELINE_AWAITED_ARRIVALS_MAX, TIMELINE_BATCH_ROWS};
+use iris_types::{
+    Change, ConversationId, ConversationState, ConversationTitle, HistoryEntry, MembershipStatus, Offset,
+    Seq, Target, Timestamp,
+};
+
+use super::chat::{Chat, Range};
+use super::fields::{Field, decode, encode, record};
+use super::keys::{self, INTAKE};
+use super::rows::Message;
+use super::table::Transaction;
+use crate::Outputs;
+
+/// Progress through the intake. Its counters begin anew at each start.
+#[derive(Debug)]
+pub(super) struct Intake {
+    /// [`iris_client_base::Restored::base`] of new arrivals.
+    pub(super) base: Offset,
+    /// The cursor at this start, and a random number. They put new keys behind those of an earlier start that has received
+    /// something, and keep them apart from all others, which are not read yet.
+    start: u128,
+    /// Number of arrivals that were stored.
+    pub(super) written: u64,
+    /// Number of arrivals that were folded. `None` until those of earlier starts are.
+    folded: Option<u64>,
+}
+
+/// Something that changes the timeline.
+pub(super) enum Arrival {
+    Message(ArrivedMessage),
+    /// The inbox entry of a message of this device, with the end that the server has given to it.
+    OwnEntry(MessageName, (Seq, Option<Timestamp>)),
+    Listed(Listed),
+    State(ConversationState),
+    /// The user has read a conversation up to this `seq` on this device.
+    Read(ConversationId, Seq),
+    /// Inbox entries have expired, so any conversation may have newer messages.
+    Gap,
+    /// Any decrypted message may have become doubtful, or may have ceased to be.
+    Doubt,
+    /// The server was restored. The base in the key says so, too.
+    Restored,
+    /// Messages from before the timeline have arrived up to this one. `None` after the last.
+    Imported(Option<(ConversationId, Seq)>),
+}
+
+pub(super) struct ArrivedMessage {
+    pub(super) with: Target,
+    /// Name of the conversation, if the inbox has brought the message.
+    pub(super) title: Option<ConversationTitle>,
+    /// Outbox number, if this device has sent it.
+    pub(super) number: Option<MessageNumber>,
+    /// `true` for a message from before the timeline.
+    pub(super) is_imported: bool,
+    pub(super) entry: HistoryEntry,
+}
+
+/// A line of the server's list of conversations.
+pub(super) struct Listed {
+    pub(super) title: ConversationTitle,
+    pub(super) standing: MembershipStatus,
+    pub(super) last_seq: Seq,
+    pub(super) state: ConversationState,
+}
+
+/// Result of folding a batch.
+pub(super) enum Progress {
+    /// The intake had nothing more.
+    Emptied,
+    /// The batch has ended with the arrival that has this counter, `None` if it had none.
+    Until(Option<u64>),
+}
+
+record!(ArrivedMessage { with, title, number, is_imported, entry });
+record!(Listed { title, standing, last_seq, state });
+record!(ConversationState { conversation, read, unread, flags, at });
+
+impl Field for Arrival {
+    fn put(&self, writer: &mut Writer) {
+        match self {
+            Self::Message(message) => message.put(writer.u8(0)),
+            Self::OwnEntry(name, facts) => {
+                name.put(writer.u8(1));
+                facts.put(writer);
+            }
+            Self::Listed(listed) => listed.put(writer.u8(2)),
+            Self::State(state) => state.put(writer.u8(3)),
+            Self::Read(conversation, seq) => seq.put(writer.u8(4).bytes(&conversation.0)),
+            Self::Gap => _ = writer.u8(5),
+            Self::Doubt => _ = writer.u8(6),
+            Self::Restored => _ = writer.u8(7),
+            Self::Imported(last) => last.put(writer.u8(8)),
+        }
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        Ok(match reader.u8()? {
+            0 => Self::Message(Field::get(reader)?),
+            1 => Self::OwnEntry(Field::get(reader)?, Field::get(reader)?),
+            2 => Self::Listed(Field::get(reader)?),
+            3 => Self::State(Field::get(reader)?),
+            4 => Self::Read(Field::get(reader)?, Field::get(reader)?),
+            5 => Self::Gap,
+            6 => Self::Doubt,
+            7 => Self::Restored,
+            8 => Self::Imported(Field::get(reader)?),
+            _ => return Err(reader.malformed()),
+        })
+    }
+}
+
+impl Intake {
+    pub(super) const fn new(base: Offset, cursor: Offset, random: u64) -> Self {
+        let start = ((cursor.0 as u128) << 64) | random as u128;
+        Self { base, start, written: 0, folded: None }
+    }
+
+    pub(super) fn add(&mut self, arrival: &Arrival, outputs: &mut Outputs) {
+        self.written += 1;
+        let row = TableRow { key: keys::intake(self.base, self.start, self.written), value: encode(arrival) };
+        outputs.store(StoreOperation::Timeline(TableOperation::Put(row)));
+    }
+
+    /// Returns `true` if all is folded that had arrived when [`Self::written`] had this value.
+    pub(super) fn has_folded(&self, written: u64) -> bool {
+        self.folded.is_some_and(|folded| folded >= written)
+    }
+
+    /// Returns `true` if more than [`TIMELINE_AWAITED_ARRIVALS_MAX`] arrivals of this start are not folded.
+    pub(super) fn is_long(&self) -> bool {
+        self.written.saturating_sub(self.folded.unwrap_or(0)) > TIMELINE_AWAITED_ARRIVALS_MAX
+    }
+
+    /// Records the result of a batch that has begun when [`Self::written`] had this value.
+    pub(super) fn advance(&mut self, written: u64, progress: &Progress) {
+        self.folded = match progress {
+            Progress::Emptied => Some(written),
+            Progress::Until(counter) => self.folded.map(|folded| counter.unwrap_or(folded)),
+        };
+    }
+}
+
+impl Listed {
+    pub(super) fn apply(&self, chat: &mut Chat) {
+        chat.title = Some(self.title.clone());
+        chat.standing = self.standing;
+        if self.last_seq.0 > chat.newest {
+            chat.newest = self.last_seq.0;
+            chat.is_refused = false;
+        }
+        apply_state(&self.state, chat);
+    }
+}
+
+fn apply_state(state: &ConversationState, chat: &mut Chat) {
+    chat.flags = state.flags;
+    // The server may not have heard yet what was read here.
+    if state.read >= chat.read {
+        chat.read = state.read;
+        chat.unread = state.unread;
+    }
+}
+
+impl Transaction<'_> {
+    /// Folds the oldest arrivals.
+    pub(super) fn fold_arrivals(&mut self) -> Progress {
+        let rows = self.scan(keys::start(INTAKE), keys::end(INTAKE), TIMELINE_BATCH_ROWS, false);
+        let mut last = None;
+        for row in &rows {
+            let base = Offset(keys::number_at(&row.key, 0));
+            if base > self.head.base {
+                // A restore is a batch of its own, because reads do not see the rows that it clears.
+                if last.is_none() && self.set_items_aside() {
+                    self.start_over(base);
+                }
+                return Progress::Until(last);
+            }
+            self.delete(row.key.clone());
+            if let Some(arrival) = decode(&row.value) {
+                self.arrive(arrival);
+            }
+            last = Some(keys::number_at(&row.key, 3));
+        }
+        if rows.len() < TIMELINE_BATCH_ROWS { Progress::Emptied } else { Progress::Until(last) }
+    }
+
+    /// Forgets all places, because the server was restored. Names stay with their deletions, and so do the times of expiry.
+    fn start_over(&mut self, base: Offset) {
+        self.head.base = base;
+        self.changes.cleared = vec![keys::STUB, keys::OWN];
+        self.change_all_chats(Chat::start_over);
+    }
+
+    fn change_all_chats(&mut self, change: fn(&mut Chat)) {
+        let chats = self.chats;
+        for (conversation, chat) in chats {
+            self.open_chat(*conversation, &chat.with);
+        }
+        self.changes.chats.values_mut().for_each(change);
+        self.changes.is_stale = true;
+    }
+
+    fn arrive(&mut self, arrival: Arrival) {
+        match arrival {
+            Arrival::Message(message) => self.message_arrived(message),
+            Arrival::OwnEntry(name, (seq, expires_at)) => self.own_entry_arrived(&name, seq, expires_at),
+            Arrival::Listed(listed) => {
+                let conversation = listed.state.conversation;
+                let chat = self.open_chat(conversation, &listed.title.target(conversation));
+                let is_longer = listed.last_seq.0 > chat.newest;
+                listed.apply(chat);
+                if is_longer {
+                    self.announce(conversation, None);
+                }
+            }
+            Arrival::State(state) => {
+                if let Some(chat) = self.change_chat(state.conversation) {
+                    apply_state(&state, chat);
+                }
+            }
+            Arrival::Read(conversation, up_to) => {
+                if let Some(chat) = self.change_chat(conversation) {
+                    chat.read = chat.read.max(up_to);
+                    chat.unread = chat.unread.min(chat.newest.saturating_sub(up_to.0));
+                }
+            }
+            Arrival::Gap => self.change_all_chats(|chat| chat.has_end = false),
+            Arrival::Doubt => {
+                self.head.epoch += 1;
+                self.changes.is_stale = true;
+            }
+            Arrival::Restored => {}
+            Arrival::Imported(last) => {
+                self.head.imported = last;
+                self.head.is_imported = last.is_none();
+            }
+        }
+    }
+
+    fn own_entry_arrived(&mut self, name: &MessageName, seq: Seq, expires_at: Option<Timestamp>) {
+        // The entry has no body. A database that was restored from a copy lacks the message, and has to fetch it.
+        if self.chat(name.conversation).is_some_and(|chat| chat.newest < seq.0)
+            && let Some(chat) = self.change_chat(name.conversation)
+        {
+            chat.newest = seq.0;
+            self.announce(name.conversation, None);
+        }
+        if let Some(at) = expires_at {
+            self.stamp(name, seq, at);
+        }
+    }
+
+    fn message_arrived(&mut self, arrived: ArrivedMessage) {
+        let ArrivedMessage { with, title, number, is_imported, entry } = arrived;
+        let me = self.me;
+        let conversation = with.conversation(me);
+        let range = Range { first: entry.seq.0, last: entry.seq.0, since: entry.sent_at };
+        let chat = self.open_chat(conversation, &with);
+        if title.is_some() || number.is_some() {
+            chat.has_end = true;
+            chat.is_refused = false;
+        }
+        if title.is_some() && entry.seq.0 > chat.newest {
+            chat.title = title;
+            chat.unread += u64::from(entry.from != *me && entry.seq > chat.read && !is_hidden(&entry.body));
+        }
+        // A new member may be allowed to read history that was hidden before.
+        let has_joined = match Change::from_body(&entry.body) {
+            Ok(Change::Joined) => entry.from == *me,
+            Ok(Change::Added(user)) => user == *me,
+            _ => false,
+        };
+        if has_joined && !is_imported {
+            chat.ranges.retain(|known| known.first > range.last);
+        }
+        self.changes.sent.extend(number);
+        self.announce(conversation, None);
+        let message = Message::new(entry, number, self.head.epoch);
+        // The driver's copy of a message has no attributes, so it must not be merged with the timeline's.
+        if !is_imported || self.named(&message.name(conversation)).place.is_none() {
+            self.take(conversation, message, false);
+        }
+        self.open_chat(conversation, &with).cover(range);
+    }
+}
