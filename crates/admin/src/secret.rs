@@ -3,7 +3,7 @@
 use anyhow::Result;
 use aws_lc_rs::digest::{SHA256, digest};
 use iris_server_files::{hexadecimal, random};
-use iris_types::{DeviceId, UserId};
+use iris_types::UserId;
 use iris_vnode::account::SecretHash;
 use zeroize::Zeroizing;
 
@@ -44,12 +44,6 @@ impl Secret {
     /// Returns the text behind `#link=` for the secret of a link.
     pub fn link_of(&self, user: &UserId) -> String {
         format!("{user}:{}", self.text())
-    }
-
-    /// Returns the name of the terminal that has this secret as its key. Only that terminal can prove the name to be its own.
-    pub fn terminal_name(&self) -> Result<DeviceId> {
-        let hash = sha256(&[b"terminal ", self.0.as_bytes()].concat());
-        Ok(DeviceId::new(&format!("terminal-{}", hexadecimal(&hash[..10]).as_str()))?)
     }
 
     pub fn hash(&self) -> SecretHash {

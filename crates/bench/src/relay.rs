@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, TryRecvError, sync_channel};
 
 use anyhow::{Context, Result, anyhow};
-use iris_edge::TlsConfig;
+use iris_edge::{TlsConfig, TokenSecret};
 use iris_server_files::{DevFiles, Ready, read_pem, read_token_secret};
 use rustix::event::epoll::{self, CreateFlags, Event, EventData, EventFlags};
 use rustix::io::Errno;
@@ -59,7 +59,7 @@ impl RelaySettings {
 
     /// Runs a new relay on a thread of this process for as long as `work` takes.
     pub(crate) fn run<T>(&self, work: impl FnOnce(&Relay) -> Result<T>) -> Result<T> {
-        let router = Router::new(read_token_secret(&self.ready.secret_file)?);
+        let router = Router::new(read_token_secret(&self.ready.secret_file, TokenSecret::new)?);
         let event_loop = EventLoop::new(Arc::clone(&self.tls), router)?;
         let ready = Ready { address: event_loop.listener.local_addr()?, ..self.ready.clone() };
         let (questions, asked) = sync_channel(1);

@@ -7,6 +7,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use iris_edge::TokenSecret;
 use iris_http_client::blocking::{read_page, status_line};
 use iris_protocol::Versions;
 use iris_server_files::{DevFiles, Ready, hexadecimal, random, read_token_secret};
@@ -95,7 +96,7 @@ impl Target {
 pub fn access(ready: &Ready, protocol: u8, window: usize) -> Result<Access> {
     Ok(Access {
         endpoint: Endpoint { address: ready.address, tls: tls::client_config(&ready.ca_file)? },
-        secret: read_token_secret(&ready.secret_file)?,
+        secret: read_token_secret(&ready.secret_file, TokenSecret::new)?,
         versions: if protocol == 1 { Versions::ONLY_1 } else { Versions::ALL },
         window,
     })

@@ -177,7 +177,7 @@ pub(crate) async fn with_code(
     let code = Secret::claimed(&body.code).hash_of_code();
     let is_own_name = body
         .device_key
-        .is_some_and(|key| Secret::claimed(&key).terminal_name().is_ok_and(|own| own == device));
+        .is_some_and(|key| iris_server_files::terminal_name(&key).is_ok_and(|own| own == device));
     let call = |session| AccountCall::UseCode { code, session, is_own_name };
     let begun = begin(&service, &request, &user, device, "a code", None, call).await;
     begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })

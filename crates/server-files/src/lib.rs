@@ -14,6 +14,7 @@ mod pem_file;
 mod private_file;
 mod random;
 mod ready;
+mod terminal_key;
 mod token_secret;
 
 pub use clock::{date, wall};
@@ -22,4 +23,5 @@ pub use pem_file::{read_pem, read_private_pem};
 pub use private_file::{read_private, write_new, write_private};
 pub use random::{hexadecimal, random};
 pub use ready::{FurtherEdge, Ready, ReadyGateway};
+pub use terminal_key::{new_terminal_key, terminal_name};
 pub use token_secret::{read_token_secret, read_untrimmed_token_secret};

@@ -3,7 +3,6 @@
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use iris_admin::invitation::KEY_SUFFIX;
 use iris_client::InvitationSecret;
 use iris_server_files::read_private;
 use iris_types::pasted;
@@ -13,7 +12,7 @@ pub(crate) fn read_secret(file: &Path) -> Result<InvitationSecret> {
     let bytes = read_private(file, "invitation link", "save the whole link in it")?;
     secret_in(&pasted::text(&bytes)?).with_context(|| {
         format!(
-            "{} has no invitation key: save the whole link in it, with the 52 characters behind {KEY_SUFFIX}",
+            "{} has no invitation key: save the whole link in it, with the 52 characters behind &key=",
             file.display()
         )
     })

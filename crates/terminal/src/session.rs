@@ -8,10 +8,9 @@ use std::time::Duration;
 use anyhow::{Context, Result, anyhow, bail};
 use hyper::header::{AUTHORIZATION, CONTENT_TYPE};
 use hyper::{Request, Response};
-use iris_admin::secret::Secret;
 use iris_client::Trust;
 use iris_http_client::blocking::{Limits, exchange_over_tls, status_line};
-use iris_server_files::{read_pem, read_private, write_private};
+use iris_server_files::{new_terminal_key, read_pem, read_private, terminal_name, write_private};
 use iris_types::UserId;
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
 use rustls::RootCertStore;
@@ -58,8 +57,8 @@ pub fn sign_in(
         Some(former) if former.user == user.as_str() => (former.device, former.device_key),
         Some(former) => bail!("{} belongs to {}: give another --state", state.display(), former.user),
         None => {
-            let key = Secret::for_session()?;
-            (key.terminal_name()?.to_string(), key.text().to_owned())
+            let key = new_terminal_key()?;
+            (terminal_name(&key)?.to_string(), key)
         }
     };
     let code = read_code()?;

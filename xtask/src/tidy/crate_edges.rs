@@ -1,6 +1,6 @@
 //! Checks that the crates depend on each other exactly as the graph in `ARCHITECTURE.md` says.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::finding::Finding;
 use super::tree::Tree;
@@ -9,6 +9,10 @@ use super::tree::Tree;
 const DOCUMENT: &str = "ARCHITECTURE.md";
 /// First line of the graph of the crates. It is a fenced block with lines like `crate -> crate, crate`.
 const FENCE: &str = "```graph";
+/// Arrow from a crate to its dependencies.
+const DEPENDS: &str = "->";
+/// Arrow from a crate to those that it must not reach, also not through others.
+const AVOIDS: &str = "-/>";
 
 type Edges = BTreeMap<String, BTreeSet<String>>;
 
@@ -16,7 +20,7 @@ pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let Some(text) = tree.text(DOCUMENT) else {
         return vec![Finding::new(DOCUMENT, 0, "is missing")];
     };
-    let drawn = drawn(text);
+    let drawn = lines_with(DEPENDS, text);
     let mut findings = Vec::new();
     let mut built = Edges::new();
     for (path, manifest) in tree.ending("Cargo.toml") {
@@ -32,14 +36,43 @@ pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let unknown = drawn.keys().filter(|name| !built.contains_key(*name));
     findings
         .extend(unknown.map(|name| Finding::new(DOCUMENT, 0, format!("{name} is drawn but does not exist"))));
+    for (from, avoided) in lines_with(AVOIDS, text) {
+        findings.extend(avoided.iter().filter_map(|to| check_avoided(&built, &from, to)));
+    }
     findings
 }
 
-fn drawn(text: &str) -> Edges {
+fn check_avoided(built: &Edges, from: &str, to: &str) -> Option<Finding> {
+    let message = match [from, to].into_iter().find(|name| !built.contains_key(*name)) {
+        Some(name) => format!("{name} is drawn but does not exist"),
+        None => format!("{from} must not depend on {to}: {}", shortest_path(built, from, to)?.join(" -> ")),
+    };
+    Some(Finding::new(DOCUMENT, 0, message))
+}
+
+/// Returns the crates through which `from` depends on `to`, with these two at the ends.
+fn shortest_path<'a>(edges: &'a Edges, from: &'a str, to: &str) -> Option<Vec<&'a str>> {
+    let mut seen = BTreeSet::from([from]);
+    let mut waiting = VecDeque::from([(from, vec![from])]);
+    while let Some((last, path)) = waiting.pop_front() {
+        if last == to {
+            return Some(path);
+        }
+        for next in edges.get(last).into_iter().flatten().map(String::as_str) {
+            if seen.insert(next) {
+                waiting.push_back((next, [path.as_slice(), &[next]].concat()));
+            }
+        }
+    }
+    None
+}
+
+/// Reads the lines of the graph that have this arrow.
+fn lines_with(arrow: &str, text: &str) -> Edges {
     let block = text.lines().skip_while(|line| *line != FENCE).skip(1).take_while(|line| *line != "```");
     block
         .filter_map(|line| {
-            let (name, to) = line.split_once("->")?;
+            let (name, to) = line.split_once(arrow)?;
             let to =
                 to.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
             Some((name.trim().to_owned(), to))
@@ -120,6 +153,25 @@ mod tests {
         let sneaked =
             format!("{dependencies}[target.'cfg(unix)'.dependencies]\niris-edge.workspace = true\n");
         assert_eq!(protocol(&sneaked).len(), 1);
+    }
+
+    #[test]
+    fn an_avoided_crate_is_found_also_behind_another() {
+        let findings = |rule: &str| {
+            let drawing = format!("```graph\ntypes ->\nprotocol -> types\nedge -> protocol\n\n{rule}\n```\n");
+            let protocol = "[package]\nname = \"iris-protocol\"\n[dependencies]\niris-types = \"1\"\n";
+            let edge = "[package]\nname = \"iris-edge\"\n[dependencies]\niris-protocol = \"1\"\n";
+            errors(
+                check,
+                &[(DOCUMENT, &drawing), TYPES, ("protocol/Cargo.toml", protocol), ("edge/Cargo.toml", edge)],
+            )
+        };
+        assert_eq!(findings("protocol -/> edge"), [""; 0]);
+        assert_eq!(
+            findings("edge -/> types"),
+            ["ARCHITECTURE.md:0: edge must not depend on types: edge -> protocol -> types"]
+        );
+        assert_eq!(findings("edge -/> store"), ["ARCHITECTURE.md:0: store is drawn but does not exist"]);
     }
 
     #[test]

@@ -11,6 +11,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 use clap::Args;
 use iris_client::{Client, Events, Options, TokenSource};
+use iris_edge::TokenSecret;
 use iris_server::serve_probe_metrics;
 use iris_server_files::read_token_secret;
 use iris_server_limits::{REGION_DELIVERY_TARGET_MS, SEND_ANSWER_TARGET_MS, TOKEN_LIFETIME_S_MAX};
@@ -98,7 +99,7 @@ async fn connect(arguments: &Probe, user: &UserId) -> Result<(Client, Events)> {
 fn token_source(arguments: &Probe, user: &UserId, device: &DeviceId) -> Result<TokenSource> {
     match (&arguments.secret_file, &arguments.token_dir) {
         (Some(file), _) => {
-            read_token_secret(file)?;
+            read_token_secret(file, TokenSecret::new)?;
             let file = file.clone();
             let user = user.clone();
             let device = device.clone();

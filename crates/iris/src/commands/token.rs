@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
 use clap::Args;
+use iris_edge::TokenSecret;
 use iris_server::tls::token_secrets::UNTRIMMED_SECRET;
 use iris_server_files::{
     DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret, wall,
@@ -40,7 +41,7 @@ pub(crate) fn run(arguments: &Token) -> Result<()> {
         None => DevFiles::new(&arguments.dir)?.secret(),
     };
     let token = mint(&file, &arguments.user, arguments.device.as_ref(), arguments.seconds)?;
-    if read_untrimmed_token_secret(&file).is_some() {
+    if read_untrimmed_token_secret(&file, TokenSecret::new).is_some() {
         print_error!(
             "iris: warning: {} {UNTRIMMED_SECRET}. The token is signed without them, which a server of release 0.2 with \
              this file refuses",
@@ -52,7 +53,7 @@ pub(crate) fn run(arguments: &Token) -> Result<()> {
 
 /// Creates a token with the secret in `file`, valid for `seconds`. If `device` is `None`, any device can use it.
 pub(crate) fn mint(file: &Path, user: &UserId, device: Option<&DeviceId>, seconds: u64) -> Result<String> {
-    let secret = read_token_secret(file)?;
+    let secret = read_token_secret(file, TokenSecret::new)?;
     let id = hexadecimal(&*random::<16>()?);
     Ok(iris_edge::token::mint(&secret, user, device, wall(), seconds, &id)?)
 }

@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use iris_admin::problem::{Problem, Severity};
+use iris_edge::TokenSecret;
 use iris_server_files::{date, read_pem, read_token_secret, wall};
 use iris_store::Engine;
 
@@ -50,8 +51,9 @@ fn master_key(places: &Places, database: Option<&Engine>) -> Finding {
 
 fn token_secret(places: &Places) -> Finding {
     const WHAT: &str = "token secret";
-    let previous = places.tokens.previous_secret().map(|file| read_token_secret(&file)).transpose();
-    match read_token_secret(&places.tokens.secret_file).and(previous) {
+    let previous =
+        places.tokens.previous_secret().map(|file| read_token_secret(&file, TokenSecret::new)).transpose();
+    match read_token_secret(&places.tokens.secret_file, TokenSecret::new).and(previous) {
         Ok(_) => Finding::good(WHAT, places.tokens.secret_file.display().to_string()),
         Err(_) if places.is_unused() => Finding::good(WHAT, "is made at the first start"),
         Err(error) => failed(WHAT, &error),

@@ -23,9 +23,9 @@ pub const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typog
 impl Secrets {
     pub(super) fn read(tokens: &Tokens) -> Result<Self> {
         let file = &tokens.secret_file;
-        let mut signing = read_token_secret(file)?;
+        let mut signing = read_token_secret(file, TokenSecret::new)?;
         let mut only_verifying = Vec::new();
-        if let Some(untrimmed) = read_untrimmed_token_secret(file) {
+        if let Some(untrimmed) = read_untrimmed_token_secret(file, TokenSecret::new) {
             tracing::warn!(
                 "the token secret {} {UNTRIMMED_SECRET}, so nodes with a clean copy refuse the tokens that this one signs\n  \
                  give all nodes the same file",
@@ -34,8 +34,8 @@ impl Secrets {
             only_verifying.push(std::mem::replace(&mut signing, untrimmed));
         }
         if let Some(previous) = tokens.previous_secret() {
-            only_verifying.push(read_token_secret(&previous)?);
-            only_verifying.extend(read_untrimmed_token_secret(&previous));
+            only_verifying.push(read_token_secret(&previous, TokenSecret::new)?);
+            only_verifying.extend(read_untrimmed_token_secret(&previous, TokenSecret::new));
             tracing::warn!(
                 "tokens that are signed with {} are accepted, too: remove it when they have expired, and send SIGHUP",
                 previous.display()

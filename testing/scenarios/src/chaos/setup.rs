@@ -7,6 +7,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use iris_bench::generator::Access;
 use iris_bench::transport::Endpoint;
+use iris_edge::TokenSecret;
 use iris_protocol::Versions;
 use iris_server_files::{hexadecimal, random, read_token_secret, write_private};
 
@@ -75,7 +76,7 @@ pub(super) fn access() -> Result<Access> {
     let tls = iris_bench::tls::client_config(&Path::new(HOME).join("ca.pem"))?;
     Ok(Access {
         endpoint: Endpoint { address: (EDGES[0].address(), CLIENT_PORT).into(), tls },
-        secret: read_token_secret(&Path::new(HOME).join("tokens.secret"))?,
+        secret: read_token_secret(&Path::new(HOME).join("tokens.secret"), TokenSecret::new)?,
         versions: Versions::ALL,
         window: 64,
     })
