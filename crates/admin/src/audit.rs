@@ -1,4 +1,4 @@
-//! Writes and searches the audit log, for `iris admin` and for the console.
+//! Writes and searches the audit log, for all entrances.
 //!
 //! An entry is committed before its change is begun, and gets its outcome afterwards. So a crash can leave an entry
 //! without a change, but no change without an entry.
@@ -25,6 +25,7 @@ pub struct Action {
     name: &'static str,
     target: AuditText,
     detail: AuditText,
+    is_urgent: bool,
 }
 
 /// The entries that somebody asks for. Each value that is given has to be equal to that of the entry.
@@ -62,7 +63,7 @@ pub struct Line {
 
 impl Action {
     pub fn new(name: &'static str) -> Self {
-        Self { name, target: AuditText::default(), detail: AuditText::default() }
+        Self { name, target: AuditText::default(), detail: AuditText::default(), is_urgent: false }
     }
 
     pub fn about(self, target: impl Display) -> Self {
@@ -71,6 +72,16 @@ impl Action {
 
     pub fn detail(self, detail: impl Display) -> Self {
         Self { detail: AuditText::new(&detail.to_string()), ..self }
+    }
+
+    /// Marks a change that a command on the server makes also if its entry cannot be written: one that locks an intruder out,
+    /// or a repair, which the vnode of the audit log may need.
+    pub fn urgent(self) -> Self {
+        Self { is_urgent: true, ..self }
+    }
+
+    pub const fn is_urgent(&self) -> bool {
+        self.is_urgent
     }
 
     /// Commits the entry, and returns it for [`finish`]. `actor` is `None` for a command on the server.

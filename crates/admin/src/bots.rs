@@ -14,7 +14,9 @@ use iris_vnode::account::{
 use serde::{Deserialize, Serialize};
 
 use crate::audit::Action;
+use crate::entrance::{Entrance, Failure};
 use crate::operator::{Operator, UNAVAILABLE};
+use crate::users::{self, audited_call};
 use crate::{directory, management};
 
 /// A bot as administrators see it.
@@ -57,42 +59,62 @@ pub struct RevocationStep {
 }
 
 /// Creates a bot with its first key.
-pub async fn create(
-    operator: &impl Operator,
+pub async fn create<E: Entrance>(
+    entrance: &E,
     bot: &UserId,
     name: DisplayName,
     key: NewKey,
-) -> Result<(), AccountRefusal> {
-    operator.ask(bot, AccountCall::Index { manager: None }).await?;
-    operator.ask(bot, AccountCall::Bot(BotCall::Create { name, key })).await?;
+) -> Result<(), E::Error> {
+    let action = Action::new("create-bot").about(bot).detail(describe(&key));
+    let change = async {
+        entrance.change(bot, AccountCall::Index { manager: None }).await?;
+        entrance.change(bot, AccountCall::Bot(BotCall::Create { name, key })).await
+    };
+    entrance.audited(action, change).await?;
     // The key has to reach the operator, because the command cannot be repeated.
-    if let Err(refusal) = management::list(operator, bot).await {
+    if let Err(refusal) = management::list(entrance, bot).await {
         tracing::warn!(%bot, "a new bot is missing from the directory until it is renamed: {refusal}");
     }
     Ok(())
 }
 
-pub async fn add_key(operator: &impl Operator, bot: &UserId, key: NewKey) -> Result<(), AccountRefusal> {
-    operator.ask(bot, AccountCall::Bot(BotCall::AddKey { key })).await.map(drop)
+pub async fn add_key<E: Entrance>(entrance: &E, bot: &UserId, key: NewKey) -> Result<(), E::Error> {
+    let action = Action::new("add-key").detail(describe(&key));
+    audited_call(entrance, bot, action, AccountCall::Bot(BotCall::AddKey { key })).await.map(drop)
+}
+
+/// Returns the id and the scopes of a key, for the audit log.
+fn describe(key: &NewKey) -> String {
+    format!("{} {}", key.id, key.scopes.names().join(" "))
 }
 
 /// Revokes a key, and then the tokens that it has got for the bot's users behind `after`. Stops after a while, so that a
 /// request stays within its time limit.
 ///
 /// The tokens of every user are revoked, because nothing records who has one. A user who does not answer does not stop the others.
-pub async fn revoke_key(
-    operator: &impl Operator,
+pub async fn revoke_key<E: Entrance>(
+    entrance: &E,
     bot: &UserId,
     id: KeyId,
-    mut after: Option<UserId>,
-) -> Result<RevocationStep, AccountRefusal> {
-    let AccountAnswer::Key { key, .. } =
-        operator.ask(bot, AccountCall::Bot(BotCall::RevokeKey { id })).await?
-    else {
-        return Err(UNAVAILABLE);
+    after: Option<UserId>,
+) -> Result<RevocationStep, E::Error> {
+    let step = async {
+        match entrance.change(bot, AccountCall::Bot(BotCall::RevokeKey { id })).await? {
+            AccountAnswer::Key { key, .. } => Ok(revoke_tokens_of_users(entrance, bot, key, after).await),
+            _ => Err(Failure::Refused(UNAVAILABLE).into()),
+        }
     };
+    entrance.audited(Action::new("revoke-key").about(bot).detail(id).urgent(), step).await
+}
+
+async fn revoke_tokens_of_users(
+    operator: &impl Operator,
+    bot: &UserId,
+    key: KeyDetails,
+    mut after: Option<UserId>,
+) -> RevocationStep {
     if !key.scopes.contains(Scope::UsersSignIn) {
-        return Ok(RevocationStep::default());
+        return RevocationStep::default();
     }
     let began_at = wall();
     let mut incomplete = false;
@@ -104,7 +126,7 @@ pub async fn revoke_key(
         incomplete |= !found.unanswered.is_empty();
         after = if found.users.len() == DIRECTORY_ANSWER_USERS_MAX { found.users.pop_last() } else { None };
         if after.is_none() || wall().0.abs_diff(began_at.0) >= KEY_REVOCATION_STEP_MS {
-            return Ok(RevocationStep { next: after.map(|user| user.to_string()), incomplete });
+            return RevocationStep { next: after.map(|user| user.to_string()), incomplete };
         }
     }
 }
@@ -118,28 +140,25 @@ async fn revoke_tokens(operator: &impl Operator, user: &UserId, bot: &UserId, to
 }
 
 /// Hands an existing user to `bot`.
-pub async fn adopt(operator: &impl Operator, bot: &UserId, user: &UserId) -> Result<(), AccountRefusal> {
-    if !operator.profile(bot).await?.is_bot {
-        return Err(AccountRefusal::NoBot);
-    }
-    operator.summary(user).await?;
-    operator.ask(user, AccountCall::Index { manager: Some(bot.clone()) }).await?;
-    set_manager(operator, user, Some(bot.clone())).await
+pub async fn adopt<E: Entrance>(entrance: &E, bot: &UserId, user: &UserId) -> Result<(), E::Error> {
+    let change = async {
+        if !entrance.profile(bot).await.map_err(Failure::Refused)?.is_bot {
+            return Err(Failure::Refused(AccountRefusal::NoBot).into());
+        }
+        entrance.summary(user).await.map_err(Failure::Refused)?;
+        entrance.change(user, AccountCall::Index { manager: Some(bot.clone()) }).await?;
+        entrance.change(user, AccountCall::Bot(BotCall::SetManager { bot: Some(bot.clone()) })).await
+    };
+    let action = Action::new("adopt").about(user).detail(bot);
+    management::end_management(entrance, user, entrance.audited(action, change)).await.map(drop)
 }
 
 /// Ends the management of a user, who is in the directory from then on.
-pub async fn release(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
-    set_manager(operator, user, None).await?;
-    management::list(operator, user).await
-}
-
-async fn set_manager(
-    operator: &impl Operator,
-    user: &UserId,
-    bot: Option<UserId>,
-) -> Result<(), AccountRefusal> {
-    let change = operator.ask(user, AccountCall::Bot(BotCall::SetManager { bot }));
-    management::end_management(operator, user, change).await.map(drop)
+pub async fn release<E: Entrance>(entrance: &E, user: &UserId) -> Result<(), E::Error> {
+    let call = AccountCall::Bot(BotCall::SetManager { bot: None });
+    let change = audited_call(entrance, user, Action::new("release").urgent(), call);
+    management::end_management(entrance, user, change).await?;
+    Ok(users::list(entrance, user).await?)
 }
 
 pub async fn read(operator: &impl Operator, bot: &UserId) -> Result<BotReport, AccountRefusal> {
@@ -188,28 +207,5 @@ impl KeyReport {
             expires_at: key.expires_at.map(|at| at.0),
             used_at: key.used_at.map(|at| at.0),
         }
-    }
-}
-
-/// The entries take text, because the socket writes an entry before it checks the values of its request.
-impl Action {
-    pub fn create_bot(key: &str, scopes: &[String]) -> Self {
-        Self::new("create-bot").detail(format_args!("{key} {}", scopes.join(" ")))
-    }
-
-    pub fn add_key(key: &str, scopes: &[String]) -> Self {
-        Self::new("add-key").detail(format_args!("{key} {}", scopes.join(" ")))
-    }
-
-    pub fn revoke_key(key: &str) -> Self {
-        Self::new("revoke-key").detail(key)
-    }
-
-    pub fn adopt(bot: &str) -> Self {
-        Self::new("adopt").detail(bot)
-    }
-
-    pub fn release() -> Self {
-        Self::new("release")
     }
 }

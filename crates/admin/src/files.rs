@@ -21,6 +21,7 @@ use tokio::time::Instant;
 
 use crate::audit::Action;
 use crate::cells::is_before_upgrade;
+use crate::entrance::{Entrance, Failure};
 use crate::operator::{Operator, UNAVAILABLE};
 
 /// The files that a request is about, as JSON. A file has to meet each condition that is given.
@@ -81,14 +82,6 @@ impl Selection {
             from: from.ok_or(invalid("after", "`after` is the `next` of a page."))?,
         })
     }
-
-    /// Returns the entry of the audit log for the removal of these files.
-    pub fn removal(&self) -> Action {
-        let place = self.conversation.iter().map(|conversation| format!("in {conversation}"));
-        let age = self.before.map(|before| format!("before {}", date(Timestamp(before))));
-        let detail = Vec::from_iter(place.chain(age)).join(", ");
-        Action::new("remove-files").about(self.target.as_deref().unwrap_or_default()).detail(detail)
-    }
 }
 
 impl Search {
@@ -97,11 +90,22 @@ impl Search {
     }
 
     /// Takes some files from their messages, and returns their room. The collector then deletes their parts.
-    pub async fn remove(&self, operator: &impl Operator) -> Result<Page, AccountRefusal> {
-        // Some files may be gone already, so the audit log must not call this refused.
-        self.scan(operator, true)
-            .await
-            .map_err(|refusal| if is_before_upgrade(refusal) { refusal } else { UNAVAILABLE })
+    pub async fn remove<E: Entrance>(&self, entrance: &E) -> Result<Page, E::Error> {
+        let removal = async {
+            self.scan(entrance, true).await.map_err(|refusal| {
+                // Some files may be gone already, so the audit log must not call this refused.
+                Failure::Refused(if is_before_upgrade(refusal) { refusal } else { UNAVAILABLE }).into()
+            })
+        };
+        entrance.audited(self.removal(), removal).await
+    }
+
+    /// Returns the entry of the audit log for the removal of these files.
+    pub fn removal(&self) -> Action {
+        let place = self.conversation.iter().map(|conversation| format!("in {conversation}"));
+        let age = self.before.map(|before| format!("before {}", date(before)));
+        let detail = Vec::from_iter(place.chain(age)).join(", ");
+        Action::new("remove-files").about(self.user.as_ref().map_or("", UserId::as_str)).detail(detail)
     }
 
     async fn scan(&self, operator: &impl Operator, removes: bool) -> Result<Page, AccountRefusal> {

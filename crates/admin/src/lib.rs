@@ -1,7 +1,11 @@
-//! Administration of a server: the operations that `iris admin` and the console share, and the socket of `iris admin`.
+//! Administration of a server: the operations that `iris admin`, the console and the server API share, and the socket of
+//! `iris admin`.
 //!
-//! An [`operation`] reaches accounts through an [`operator::Operator`], which is a core for the shell and an edge for the
-//! console. [`messages`] are what crosses the socket, and [`client`] sends them.
+//! Each operation is one function with all its steps, such as [`users::suspend`]. The others are in [`users`], [`bots`],
+//! [`files`], [`organisation`] and [`ownerless`]. One that changes something takes the [`entrance::Entrance`] through which it
+//! was asked for. One that only reads takes any [`operator::Operator`].
+//!
+//! [`messages`] are what crosses the socket, and [`client`] sends them.
 //!
 //! This crate knows no worker and no store, so that an edge can use it. The server's end of the socket is in `iris-server`.
 
@@ -14,18 +18,20 @@ pub mod bots;
 pub mod cells;
 pub mod client;
 pub mod directory;
+pub mod entrance;
 pub mod files;
 pub mod invitation;
 pub mod limits;
 pub mod management;
 pub mod messages;
-pub mod operation;
 pub mod operator;
 pub mod organisation;
 pub mod ownerless;
 pub mod problem;
 pub mod secret;
 pub mod settings_copy;
+pub mod settings_reader;
 pub mod socket;
 pub mod table;
+pub mod users;
 pub mod weights;

@@ -1,11 +1,11 @@
-//! Changes of users that take several calls. `iris admin` and the console share them.
+//! The steps that follow a change of an account. Several operations share them, and so do sign-ins and restores.
 
 use std::time::Duration;
 
 use futures_util::future::{join_all, join3};
 use iris_server_files::{random, wall};
 use iris_server_limits::TOKEN_AHEAD_MS_MAX;
-use iris_types::{ErrorCode, MessageId, Timestamp, UserId};
+use iris_types::{ErrorCode, MessageId, UserId};
 use iris_vnode::account::{AccountCall, AccountRefusal, CellCall, DirectoryEntry};
 
 use crate::cells;
@@ -40,7 +40,7 @@ pub async fn finish_erasure(operator: &impl Operator, user: &UserId) -> Result<(
 
 /// Takes the user out of all groups, and declines all invitations. Returns their number. Also marks the user's direct
 /// conversations, so that they refuse further messages.
-pub async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
+pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
     let (mut after, mut count, mut failure) = (None, 0, None);
     loop {
         let Memberships { groups, others, next } = operator.memberships(user, after).await?;
@@ -68,7 +68,7 @@ pub async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usi
 
 /// Runs a `change` that ends the management of `user` if a bot has it. That revokes all tokens, so this then waits until new
 /// ones work.
-pub async fn end_management<T, E>(
+pub(crate) async fn end_management<T, E>(
     operator: &impl Operator,
     user: &UserId,
     change: impl Future<Output = Result<T, E>>,
@@ -76,35 +76,16 @@ pub async fn end_management<T, E>(
     let was_managed = operator.summary(user).await.is_ok_and(|summary| summary.managed_by.is_some());
     let changed = change.await?;
     if was_managed {
-        tokio::time::sleep(until_new_tokens(wall())).await;
+        wait_for_new_tokens().await;
     }
     Ok(changed)
 }
 
-/// Returns the time from the commit of a revocation until new tokens are accepted.
+/// Waits after a revocation of all tokens of a user until new ones are accepted.
 ///
-/// A token may be dated slightly in the future, and its date is in whole seconds. So revoking a user also refuses
-/// tokens dated shortly after the commit. A command waits until then, so that a token made after its answer works.
-#[must_use]
-pub fn until_new_tokens(committed_at: Timestamp) -> Duration {
-    let refused_up_to = committed_at.plus_millis(TOKEN_AHEAD_MS_MAX);
-    let next_second = Timestamp((refused_up_to.0 / 1_000 + 1) * 1_000);
-    Duration::from_millis(next_second.millis_since(committed_at))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_token_minted_after_the_answer_is_dated_behind_all_that_are_refused() {
-        for committed_at in [0, 1, 499, 500, 999] {
-            let committed_at = Timestamp(1_800_000_000_000 + committed_at);
-            let wait = until_new_tokens(committed_at);
-            assert!(wait <= Duration::from_millis(TOKEN_AHEAD_MS_MAX + 1_000));
-            let minted_at = committed_at.plus_millis(wait.as_millis() as u64);
-            let dated = Timestamp(minted_at.0 / 1_000 * 1_000);
-            assert!(dated > committed_at.plus_millis(TOKEN_AHEAD_MS_MAX));
-        }
-    }
+/// A token may be dated slightly in the future, so the revocation also refuses tokens that are dated shortly after its commit.
+/// A token's date is rounded down to a second, which adds that second. The time is the same for each commit, because the vnode
+/// may have another clock than this node.
+pub(crate) async fn wait_for_new_tokens() {
+    tokio::time::sleep(Duration::from_millis(TOKEN_AHEAD_MS_MAX) + Duration::from_secs(1)).await;
 }

@@ -12,9 +12,11 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::addresses::Addresses;
 use crate::audit::Action;
+use crate::entrance::{Entrance, Failure};
 use crate::limits::Limits;
 use crate::operator::Operator;
 use crate::settings_copy;
+use crate::settings_reader::SettingsReader;
 
 /// Key of the organisation's name.
 pub const NAME: &str = "name";
@@ -236,6 +238,16 @@ impl Settings {
 }
 
 impl Change {
+    /// Stores the change, and waits until it is in effect on the node of `reader`.
+    pub async fn make<E: Entrance>(&self, entrance: &E, reader: &SettingsReader) -> Result<(), E::Error> {
+        let call = self.call().map_err(Failure::InvalidSettings)?;
+        let change = async { Ok(entrance.ask_directory(call).await.map_err(Failure::Refused)?) };
+        entrance.audited(self.action(), change).await?;
+        settings_copy::follow_change(entrance).await;
+        reader.refresh().await;
+        Ok(())
+    }
+
     /// Returns the call that makes the whole change.
     pub fn call(&self) -> Result<AccountCall, InvalidChange> {
         let invalid = |field: &str, rule: &'static str| InvalidChange { field: field.to_owned(), rule };
@@ -260,7 +272,7 @@ impl Change {
     }
 
     /// Returns the description for the audit log. The name comes last, because long descriptions are cut.
-    pub fn action(&self) -> Action {
+    fn action(&self) -> Action {
         let text =
             |(key, value): (&str, Option<String>)| format!("{key}={}", value.as_deref().unwrap_or("default"));
         Action::new("settings").detail(self.values().map(text).collect::<Vec<_>>().join(", "))

@@ -11,6 +11,8 @@ use iris_types::{ConversationId, ErrorCode, MessageId, UserId};
 use iris_vnode::account::{AccountCall, AccountRefusal, GroupCursor, GroupOverview};
 use serde::{Deserialize, Serialize};
 
+use crate::audit::Action;
+use crate::entrance::{Entrance, Failure};
 use crate::operator::{Operator, UNAVAILABLE};
 
 /// Some groups without an owner. There may be more if `next` is set, even if this page is empty.
@@ -105,7 +107,16 @@ pub async fn members(
 }
 
 /// Makes a member the owner of a group without one. The suspended owner leaves the group.
-pub async fn hand_over(
+pub async fn set_owner<E: Entrance>(
+    entrance: &E,
+    group: ConversationId,
+    successor: &UserId,
+) -> Result<(), E::Error> {
+    let change = async { Ok(hand_over(entrance, group, successor.clone()).await.map_err(Failure::Group)?) };
+    entrance.audited(Action::new("group-owner").about(successor).detail(group), change).await
+}
+
+async fn hand_over(
     operator: &impl Operator,
     group: ConversationId,
     successor: UserId,

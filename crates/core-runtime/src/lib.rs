@@ -34,7 +34,7 @@ use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
 use iris_types::traces::Tracer;
-use iris_types::{CellId, DeviceId, Format, Monotonic, Timestamp, UserId};
+use iris_types::{CellId, Format, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, RestoredRemovals, Revocation,
@@ -216,12 +216,6 @@ impl Core {
         self.cells
     }
 
-    /// Revokes all tokens that were issued to the user until now, and closes the connections that use them. Calls
-    /// `reply` once the revocation is durable.
-    pub fn revoke_user(&self, user: UserId, reply: AdminReply) {
-        self.administer(&user.clone(), AdminCommand::RevokeUser { user }, reply);
-    }
-
     /// Revokes one token, and closes the connections that use it. Calls `reply` once the revocation is durable.
     pub fn revoke_token(&self, user: UserId, token: &TokenInfo, reply: AdminReply) {
         let command =
@@ -232,11 +226,6 @@ impl Core {
     /// Reads the list of the user's devices, and calls `reply` with it.
     pub fn list_devices(&self, user: UserId, reply: AdminReply) {
         self.administer(&user.clone(), AdminCommand::ListDevices { user }, reply);
-    }
-
-    /// Revokes a device of a user. Calls `reply` once the revocation is durable.
-    pub fn revoke_device(&self, user: UserId, device: DeviceId, reply: AdminReply) {
-        self.administer(&user.clone(), AdminCommand::RevokeDevice { user, device }, reply);
     }
 
     /// Reads or changes a user's account for an operator. Calls `reply` once the change is durable.

@@ -1,6 +1,7 @@
 //! Entries of the audit log for the changes that the console and the server API make.
 
 use iris_admin::audit::{self, Action};
+use iris_admin::entrance::Failure;
 use iris_admin::operator::Operator;
 use iris_types::UserId;
 use iris_vnode::account::Outcome;
@@ -17,7 +18,7 @@ pub(crate) async fn run<T>(
     action: Action,
     change: impl Future<Output = Result<T, Problem>>,
 ) -> Result<T, Problem> {
-    let entry = action.begin(operator, Some(actor), from).await?;
+    let entry = action.begin(operator, Some(actor), from).await.map_err(Failure::NoEntry)?;
     let result = change.await;
     let outcome = match &result {
         Ok(_) => Outcome::Done,

@@ -2,6 +2,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::entrance::Failure;
 use iris_http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
@@ -317,6 +318,18 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::ProviderRequired => Self::ProviderRequired,
             AccountRefusal::OtherExternalId => Self::OtherExternalId,
             AccountRefusal::Other(refusal) => refusal.into(),
+        }
+    }
+}
+
+impl From<Failure> for Problem {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::NoEntry(refusal) => refusal.into(),
+            Failure::Refused(refusal) | Failure::Unfinished(refusal) => Self::about_target(refusal),
+            Failure::Group(refusal) => refusal.into(),
+            Failure::InvalidSettings(invalid) => Self::field(invalid.field, invalid.rule),
+            Failure::GroupsNotLeft(_) => Self::GroupsNotLeft,
         }
     }
 }

@@ -76,7 +76,7 @@ pub(crate) async fn follow_groups(
         _ => return Ok(()),
     };
     let call = SignOnCall::SetAdministrator { id: external_id(provider, person), is_administrator };
-    match audited(service, provider, user, Action::set_role(role.name()), call).await {
+    match audited(service, provider, user, Action::set_role(role), call).await {
         Ok(()) if is_administrator => {
             // A promotion ends the management by a bot, which may have kept the user out of the directory.
             management::list(service, user).await?;

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64};
 
 use iris_admin::addresses::Addresses;
 use iris_admin::limits::Limits;
+use iris_admin::settings_reader::SettingsReader;
 use iris_edge::{ApiLimits, SystemClock};
 use iris_types::placement::Cells;
 
@@ -13,7 +14,6 @@ use crate::directory::Unconverted;
 use crate::host::{Overview, TokenSecrets};
 use crate::passwords::Hasher;
 use crate::provider::Provider;
-use crate::settings_reader::SettingsReader;
 use crate::user_handle::HandleKeys;
 
 pub(crate) struct Service {

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_admin::limits::Limits;
+use iris_admin::settings_reader::SettingsReader;
 use iris_edge::{AddressKey, ApiHandler, ApiLimits, ApiReply, CoreLink, FailureHandler, SystemClock};
 use iris_http::{ApiRequest, ApiResponse};
 use iris_server_limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
@@ -20,7 +21,6 @@ use crate::passwords::Hasher;
 use crate::problem::Problem;
 use crate::provider::Provider;
 use crate::service::Service;
-use crate::settings_reader::SettingsReader;
 use crate::{routes, v2};
 
 /// Interval at which the number of refused sign-ins is logged.

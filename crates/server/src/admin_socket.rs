@@ -14,6 +14,7 @@ mod organisation;
 mod overload;
 mod repair;
 mod salvage;
+mod shell;
 mod stranded;
 mod unchanged;
 
@@ -22,16 +23,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
-use iris_admin::management::{self, until_new_tokens};
 use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::Report;
-use iris_admin::messages::organisation::OrganisationRequest;
-use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST, WatchedJob};
+use iris_admin::messages::{AdminRequest, AdminResponse, Job, NOT_A_REQUEST, WatchedJob};
+use iris_admin::settings_reader::SettingsReader;
 use iris_core_runtime::AdminReply;
 use iris_server_files::wall;
 use iris_server_limits::ACCEPT_PAUSE_MS;
 use iris_store::Engine;
-use iris_types::{ConversationId, DeviceId, DeviceSummary, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceSummary, Timestamp, UserId};
 use iris_worker::{AdminAnswer, Lift};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
@@ -39,6 +39,7 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 
 use self::repair::{isolations, repair, repeat_left_revocations};
+use self::shell::Shell;
 use crate::backup::recorder::Recorder;
 use crate::backup::source::{Source, yield_to_clients};
 use crate::backup::writing::{BackupSource, has_all_messages};
@@ -53,15 +54,12 @@ use crate::monitoring::status::Status;
 use crate::tls::credentials::Credentials;
 use crate::upgrade::Deployment;
 
-/// Note on the revocation of a device.
-const LOST_NOTE: &str =
-    "note: it counts as lost, so its messages are marked once another device of the user is online";
 /// Maximum length in bytes of a request from `iris admin`. The longest ones name users whose homes move, or have messages.
 const REQUEST_BYTES: u64 = 128 * 1_024; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.
 const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
-/// delay of `until_new_tokens`.
+/// wait until new tokens work.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
 /// Time limit for `iris upgrade`, `iris admin keys`, `cells`, `files` and `bot`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
@@ -84,7 +82,7 @@ pub(crate) struct AdminSocket {
     pub(crate) places: Arc<Places>,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: iris_admin::limits::Limits,
-    pub(crate) settings: iris_http_api::SettingsReader,
+    pub(crate) settings: SettingsReader,
     /// Names of the regions, in the order of their cells.
     pub(crate) regions: Vec<String>,
     pub(crate) deployment: Deployment,
@@ -181,18 +179,10 @@ impl AdminSocket {
     }
 
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
+        let shell = Shell::new(CoreOperator(&self.core), from, self.allowance());
         let result = match request {
-            AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&request, from).await,
-            _ => {
-                audit::run(
-                    &CoreOperator(&self.core),
-                    &request,
-                    from,
-                    self.allowance(),
-                    self.act(request.clone()),
-                )
-                .await
-            }
+            AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&shell, &request).await,
+            _ => audit::run(&shell, &request, self.act(&shell, request.clone())).await,
         };
         // These replies are long lists for the command, not sentences.
         let is_list = matches!(
@@ -202,23 +192,16 @@ impl AdminSocket {
                 | AdminRequest::Salvage(_)
                 | AdminRequest::Bot(BotRequest::RevokeKey { .. })
         );
-        reply(result, audit::action(&request).is_some() && !is_list)
+        reply(result.map(|text| shell.with_warning(text)), shell.has_run_change() && !is_list)
     }
 
-    async fn act(&self, request: AdminRequest) -> Result<String> {
+    async fn act(&self, shell: &Shell<'_>, request: AdminRequest) -> Result<String> {
         match request {
             AdminRequest::Status => Ok(serde_json::to_string(&self.report())?),
             AdminRequest::Plan(change) => {
                 cluster::store(change, &*cluster::view(&self.core)?, self.engine.clone()).await
             }
-            AdminRequest::RevokeUser { user } => {
-                let user = UserId::new(&user)?;
-                let (reply, answer) = reply_channel();
-                self.core.revoke_user(user.clone(), reply);
-                receive(answer).await?;
-                tokio::time::sleep(until_new_tokens(wall())).await;
-                Ok(self.recorded(format!("every token issued to {user} so far is refused")).await)
-            }
+            AdminRequest::RevokeUser { user } => self.sign_out(shell, &UserId::new(&user)?).await,
             AdminRequest::RevokeToken { token } => {
                 let (user, facts) = self
                     .credentials
@@ -229,11 +212,8 @@ impl AdminSocket {
                 receive(answer).await?;
                 Ok(self.recorded(format!("this token of {user} is refused")).await)
             }
-            AdminRequest::RevokeDevice { user, device } => self.revoke_device(&user, &device).await,
-            AdminRequest::RetireDevice { user, device } => {
-                let text = accounts::retire_device(&self.core, &user, &device).await?;
-                Ok(self.recorded(text).await)
-            }
+            AdminRequest::RevokeDevice { user, device } => self.revoke_device(shell, &user, &device).await,
+            AdminRequest::RetireDevice { user, device } => self.retire_device(shell, &user, &device).await,
             AdminRequest::ListDevices { user } => {
                 let user = UserId::new(&user)?;
                 let (reply, answer) = reply_channel();
@@ -256,13 +236,15 @@ impl AdminSocket {
                 )?;
                 self.lift(Lift::Conversation(conversation)).await
             }
-            AdminRequest::Account { user, change } => self.change_account(&user.parse()?, &change).await,
+            AdminRequest::Account { user, change } => {
+                self.change_account(shell, &user.parse()?, change).await
+            }
             AdminRequest::Audit(filter) => Ok(serde_json::to_string(
                 &filter.search(&CoreOperator(&self.core), &self.regions, filter.position()?).await?,
             )?),
-            AdminRequest::Organisation(request) => self.act_on_organisation(request).await,
-            AdminRequest::Bot(request) => self.act_on_bots(request).await,
-            AdminRequest::Files(request) => self.act_on_files(request).await,
+            AdminRequest::Organisation(request) => self.act_on_organisation(shell, request).await,
+            AdminRequest::Bot(request) => self.act_on_bots(shell, request).await,
+            AdminRequest::Files(request) => self.act_on_files(shell, request).await,
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Cells(request) => cells::act(&self.core, &self.health.config, request).await,
             AdminRequest::Salvage(request) => {
@@ -281,12 +263,6 @@ impl AdminSocket {
         }
     }
 
-    async fn act_on_organisation(&self, request: OrganisationRequest) -> Result<String> {
-        let is_recorded = matches!(&request, OrganisationRequest::ChangeSettings(change) if change.retention_days.is_some());
-        let text = organisation::act(&self.core, self.configured, &self.settings, request).await?;
-        Ok(if is_recorded { self.recorded(text).await } else { text })
-    }
-
     fn report(&self) -> Report {
         let cluster = self.core.cluster();
         cluster::report(
@@ -299,42 +275,13 @@ impl AdminSocket {
 
     /// Finishes an upgrade unless something stands in its way. The check comes before the entry in the audit log, because
     /// that log may be in a region whose silence the operator has to be told of.
-    async fn finish_upgrade(&self, request: &AdminRequest, from: &str) -> Result<String> {
+    async fn finish_upgrade(&self, shell: &Shell<'_>, request: &AdminRequest) -> Result<String> {
         let report = self.deployment.survey().await?;
         let obstacles = report.obstacles();
         if !obstacles.is_empty() {
             bail!("the upgrade cannot be finished yet:\n  {}", obstacles.join("\n  "));
         }
-        audit::run(
-            &CoreOperator(&self.core),
-            request,
-            from,
-            self.allowance(),
-            self.deployment.finish(&report),
-        )
-        .await
-    }
-
-    async fn change_account(&self, user: &UserId, change: &AccountChange) -> Result<String> {
-        let text = accounts::change(&self.core, user, change).await?;
-        let text = self.recorded(text).await;
-        match change {
-            AccountChange::Resume => tokio::time::sleep(until_new_tokens(wall())).await,
-            AccountChange::Erase { .. } => {
-                let advice = || {
-                    format!("{text}\n  but the user may be in the directory or in groups: repeat the command")
-                };
-                management::finish_erasure(&CoreOperator(&self.core), user).await.with_context(advice)?;
-            }
-            AccountChange::Suspend => {
-                let advice = || format!("{text}\n  but the user has not left all groups: repeat the command");
-                let count =
-                    management::leave_groups(&CoreOperator(&self.core), user).await.with_context(advice)?;
-                return Ok(format!("{text}\ngroups left: {count}"));
-            }
-            _ => {}
-        }
-        Ok(text)
+        audit::run(shell, request, self.deployment.finish(&report)).await
     }
 
     /// Waits until all revocations so far are recorded in the backup directories, so that a restore cannot undo them.
@@ -344,14 +291,6 @@ impl AdminSocket {
             Some(warning) => format!("{text}\nwarning: {warning}"),
             None => text,
         }
-    }
-
-    async fn revoke_device(&self, user: &str, device: &str) -> Result<String> {
-        let subject = format!("the device {device} of {user}");
-        let (reply, answer) = reply_channel();
-        self.core.revoke_device(UserId::new(user)?, DeviceId::new(device)?, reply);
-        receive(answer).await.context(subject.clone())?;
-        Ok(self.recorded(format!("{subject} is refused\n{LOST_NOTE}")).await)
     }
 
     async fn lift(&self, lift: Lift) -> Result<String> {
@@ -464,6 +403,8 @@ fn ago(millis: u64) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use iris_types::DeviceId;
+
     use super::*;
 
     #[test]

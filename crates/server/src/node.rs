@@ -28,9 +28,9 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use futures_util::future::join3;
+use iris_admin::settings_reader::{SettingsReader, SettingsRequests};
 use iris_core_runtime::CoreEvent;
 use iris_edge::{CoreLink, Edge, FailureHandler};
-use iris_http_api::{SettingsReader, SettingsRequests};
 use iris_server_files::wall;
 use iris_worker::StopReason;
 use tokio::sync::mpsc;

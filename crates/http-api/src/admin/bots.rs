@@ -2,9 +2,8 @@
 
 use axum::Json;
 use iris_admin::api_key::{self, InvalidNewKey, KeyText};
-use iris_admin::audit::Action;
 use iris_admin::bots::{self, BotPage, BotReport, RevocationStep};
-use iris_vnode::account::{AccountRefusal, KeyId, NewKey};
+use iris_vnode::account::{KeyId, NewKey};
 use serde::{Deserialize, Serialize};
 
 use super::guard::{Admin, Owner, Target};
@@ -51,7 +50,8 @@ pub(super) async fn list(admin: Admin, Body(body): Body<ListBody>) -> Result<Jso
 }
 
 pub(super) async fn read(admin: Admin, Target(bot): Target) -> Result<Json<BotReport>, Problem> {
-    Ok(Json(bots::read(&admin, &bot).await.map_err(about_target)?))
+    let report = bots::read(&admin, &bot).await;
+    report.map(Json).map_err(|refusal| Problem::about_target(refusal).or_upgrading())
 }
 
 pub(super) async fn create(
@@ -62,10 +62,11 @@ pub(super) async fn create(
 ) -> Result<Json<MadeKey>, Problem> {
     let name = request::display_name(&name)?;
     let (made, key) = body.make(&KeyText::generate(&bot).map_err(Problem::internal)?)?;
-    let action = Action::create_bot(&made.id, &body.scopes).about(&bot);
-    admin
-        .audited(action, async { bots::create(&admin, &bot, name, key).await.map_err(about_target) })
-        .await?;
+    bots::create(&admin, &bot, name, key).await.map_err(|problem| match problem {
+        // The vnode has refused the bot's name, which this request has in `target`.
+        Problem::WrongField { detail, .. } => Problem::field("target", detail),
+        problem => problem.or_upgrading(),
+    })?;
     Ok(Json(made))
 }
 
@@ -75,8 +76,7 @@ pub(super) async fn add_key(
     Body(body): Body<KeyBody>,
 ) -> Result<Json<MadeKey>, Problem> {
     let (made, key) = body.make(&KeyText::generate(&bot).map_err(Problem::internal)?)?;
-    let action = Action::add_key(&made.id, &body.scopes).about(&bot);
-    admin.audited(action, async { bots::add_key(&admin, &bot, key).await.map_err(about_target) }).await?;
+    bots::add_key(&admin, &bot, key).await.map_err(Problem::or_upgrading)?;
     Ok(Json(made))
 }
 
@@ -88,8 +88,7 @@ pub(super) async fn revoke_key(
     let id: KeyId =
         body.id.parse().map_err(|_| Problem::field("id", "The id of a key has 16 hexadecimal digits."))?;
     let after = body.after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
-    let step = async { bots::revoke_key(&admin, &bot, id, after).await.map_err(about_target) };
-    admin.audited(Action::revoke_key(&body.id).about(&bot), step).await.map(Json)
+    bots::revoke_key(&admin, &bot, id, after).await.map(Json).map_err(Problem::or_upgrading)
 }
 
 pub(super) async fn adopt(
@@ -98,14 +97,12 @@ pub(super) async fn adopt(
     Body(body): Body<AdoptBody>,
 ) -> Result<Json<Empty>, Problem> {
     let bot = request::user_in("bot", &body.bot)?;
-    let change = async { bots::adopt(&admin, &bot, &user).await.map_err(about_target) };
-    admin.audited(Action::adopt(bot.as_str()).about(&user), change).await?;
+    bots::adopt(&admin, &bot, &user).await.map_err(Problem::or_upgrading)?;
     Ok(Json(Empty {}))
 }
 
 pub(super) async fn release(admin: Admin, Target(user): Target) -> Result<Json<Empty>, Problem> {
-    let change = async { bots::release(&admin, &user).await.map_err(about_target) };
-    admin.audited(Action::release().about(&user), change).await?;
+    bots::release(&admin, &user).await.map_err(Problem::or_upgrading)?;
     Ok(Json(Empty {}))
 }
 
@@ -120,12 +117,5 @@ impl KeyBody {
             Problem::field(field, error.to_string())
         })?;
         Ok((MadeKey { id: text.id.to_string(), key: text.reveal().to_string() }, key))
-    }
-}
-
-fn about_target(refusal: AccountRefusal) -> Problem {
-    match refusal {
-        AccountRefusal::CapitalLetters => Problem::field("target", "A new user name has no capital letters."),
-        refusal => Problem::about_target(refusal).or_upgrading(),
     }
 }

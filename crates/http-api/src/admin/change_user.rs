@@ -1,13 +1,10 @@
 //! Changes of one user: display name, recovery link, role, suspension, devices and sessions.
 
 use axum::Json;
-use iris_admin::management;
-use iris_admin::operation::Operation;
 use iris_admin::secret::Secret;
+use iris_admin::users;
 use iris_server_limits::RECOVERY_LINK_MS;
-use iris_types::UserId;
 use iris_types::keys::RevocationCause;
-use iris_vnode::account::Role;
 use serde::{Deserialize, Serialize};
 
 use super::guard::{self, Admin, Owner, Target};
@@ -43,11 +40,9 @@ pub(super) async fn rename(
     Target(target): Target,
     Body(body): Body<NameBody>,
 ) -> Result<Json<Empty>, Problem> {
-    let operation = Operation::Rename(request::display_name(&body.name)?);
-    let action = operation.action(&target);
-    let change = async { admin.call(&target, operation.into_call()).await.map_err(Problem::or_upgrading) };
-    admin.audited(action, change).await?;
-    management::list(&admin, &target).await?;
+    users::rename(&admin, &target, request::display_name(&body.name)?)
+        .await
+        .map_err(Problem::or_upgrading)?;
     Ok(Json(Empty {}))
 }
 
@@ -56,8 +51,7 @@ pub(super) async fn recover(admin: Admin, Target(target): Target) -> Result<Json
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    admin.run(&target, Operation::Recover { link: secret.hash(), maker: Some(admin.as_maker()) }).await?;
-    management::list(&admin, &target).await?;
+    users::recover(&admin, &target, secret.hash()).await?;
     Ok(Json(NewLink { link: secret.link_of(&target), expires_in_s: RECOVERY_LINK_MS / 1_000 }))
 }
 
@@ -66,34 +60,19 @@ pub(super) async fn set_role(
     Target(target): Target,
     Body(body): Body<RoleBody>,
 ) -> Result<Json<Empty>, Problem> {
-    let role = guard::role(&body.role)?;
-    let change = admin.run_about_rights(&target, Operation::SetRole(role));
-    if role == Role::Standard {
-        change.await?;
-    } else {
-        management::end_management(&admin, &target, change).await?;
-        // A bot may have kept the user out of the directory.
-        management::list(&admin, &target).await?;
-    }
+    users::set_role(&admin, &target, guard::role(&body.role)?).await?;
     Ok(Json(Empty {}))
 }
 
 /// Suspends a user. If the user cannot leave all groups, the request fails, and can be repeated.
 pub(super) async fn suspend(admin: Admin, Target(target): Target) -> Result<Json<Suspended>, Problem> {
-    admin.run_about_rights(&target, Operation::Suspend).await?;
-    // Otherwise a user who had no account so far could be found only by the exact name.
-    let listed = management::list(&admin, &target).await;
-    let groups_left = management::leave_groups(&admin, &target).await.map_err(|_| Problem::GroupsNotLeft)?;
-    if let Err(refusal) = listed {
-        tracing::warn!(user = %target, "a suspended user may be missing from the directory: {refusal}");
-    }
+    let groups_left = users::suspend(&admin, &target).await?.groups_left;
     Ok(Json(Suspended { groups_left }))
 }
 
 /// Erases a user. If that ends half-way, the request fails, and can be repeated.
 pub(super) async fn erase(Owner(admin): Owner, Target(target): Target) -> Result<Json<Empty>, Problem> {
-    admin.run(&target, Operation::Erase { is_urgent: false }).await?;
-    management::finish_erasure(&admin, &target).await?;
+    users::erase(&admin, &target, false).await?;
     Ok(Json(Empty {}))
 }
 
@@ -102,7 +81,9 @@ pub(super) async fn resume(admin: Admin, Target(target): Target) -> Result<Json<
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    change(&admin, &target, Operation::Resume).await
+    admin.read_target(&target).await?;
+    users::resume(&admin, &target).await?;
+    Ok(Json(Empty {}))
 }
 
 /// A wrong device is refused before a wrong target.
@@ -114,16 +95,13 @@ pub(super) async fn revoke_device(
     let device = request::device(&body.device)?;
     let Target(target) = target?;
     let cause = if body.lost == Some(false) { RevocationCause::Retired } else { RevocationCause::Lost };
-    change(&admin, &target, Operation::RevokeDevice { device, cause }).await
+    admin.read_target(&target).await?;
+    users::revoke_device(&admin, &target, &device, cause).await?;
+    Ok(Json(Empty {}))
 }
 
 pub(super) async fn sign_out(admin: Admin, Target(target): Target) -> Result<Json<Empty>, Problem> {
-    change(&admin, &target, Operation::SignOut).await
-}
-
-/// Carries out an operation whose user has to exist.
-async fn change(admin: &Admin, target: &UserId, operation: Operation) -> Result<Json<Empty>, Problem> {
-    admin.read_target(target).await?;
-    admin.run(target, operation).await?;
+    admin.read_target(&target).await?;
+    users::sign_out(&admin, &target).await?;
     Ok(Json(Empty {}))
 }

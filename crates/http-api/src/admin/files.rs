@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
+use iris_admin::entrance::Entrance as _;
 use iris_admin::files::{InvalidField, Page, Room, Selection};
 use iris_admin::operator::Operator as _;
+use iris_types::UserId;
 use iris_vnode::account::{AccountRefusal, Role};
 use serde::Serialize;
 
@@ -40,15 +42,20 @@ pub(super) async fn remove(
         ));
     }
     let search = selection.check()?;
-    let removal = async {
-        match admin.summary(&target).await {
-            Ok(summary) if summary.role == Role::Owner => admin.require_owner()?,
-            Ok(_) | Err(AccountRefusal::NoAccount | AccountRefusal::Erased) => {}
-            Err(refusal) => return Err(Problem::about_target(refusal)),
-        }
-        search.remove(&admin).await.map_err(|refusal| Problem::from(refusal).or_upgrading())
-    };
-    Ok(usage(admin.audited(selection.removal(), removal).await?))
+    if let Err(problem) = check_rights(&admin, &target).await {
+        // The audit log has refused requests, too.
+        return admin.audited(search.removal(), async { Err(problem) }).await;
+    }
+    search.remove(&admin).await.map(usage).map_err(Problem::or_upgrading)
+}
+
+/// Refuses the files of an owner to an administrator. The user's vnode cannot do that, because files belong to conversations.
+async fn check_rights(admin: &Admin, target: &UserId) -> Result<(), Problem> {
+    match admin.summary(target).await {
+        Ok(summary) if summary.role == Role::Owner => admin.require_owner(),
+        Ok(_) | Err(AccountRefusal::NoAccount | AccountRefusal::Erased) => Ok(()),
+        Err(refusal) => Err(Problem::about_target(refusal)),
+    }
 }
 
 fn refuse_conversation(selection: &Selection) -> Result<(), Problem> {

@@ -1,7 +1,6 @@
 //! Groups without an owner.
 
 use axum::Json;
-use iris_admin::audit::Action;
 use iris_admin::ownerless::{self, GroupRefusal, Groups, Members};
 use iris_types::ConversationId;
 use serde::Deserialize;
@@ -47,8 +46,7 @@ pub(super) async fn set_owner(
 ) -> Result<Json<Empty>, Problem> {
     let group = group(&request)?;
     let Target(target) = target?;
-    let action = Action::set_group_owner(&group.to_string()).about(&target);
-    admin.audited(action, async { Ok(ownerless::hand_over(&admin, group, target.clone()).await?) }).await?;
+    ownerless::set_owner(&admin, group, &target).await?;
     Ok(Json(Empty {}))
 }
 

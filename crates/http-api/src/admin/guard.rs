@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use iris_admin::audit::Action;
-use iris_admin::operation::Operation;
+use iris_admin::entrance::Entrance;
 use iris_admin::operator::Operator;
 use iris_edge::AddressKey;
 use iris_types::placement::Cells;
@@ -85,35 +85,9 @@ impl Admin {
         if self.role == Role::Owner { Ok(()) } else { Err(Problem::OwnersOnly) }
     }
 
-    /// Returns the caller as the maker of a link.
-    pub(super) fn as_maker(&self) -> LinkMaker {
-        LinkMaker { user: self.user.clone(), access_at: self.access_at }
-    }
-
-    /// Carries out an operation, with its entry in the audit log.
-    pub(super) async fn run(&self, target: &UserId, operation: Operation) -> Result<(), Problem> {
-        let action = operation.action(target);
-        self.audited(action, self.call(target, operation.into_call())).await.map(drop)
-    }
-
-    /// Does the same as [`Self::run`] for an operation that may end the ownership of `target`.
-    pub(super) async fn run_about_rights(
-        &self,
-        target: &UserId,
-        operation: Operation,
-    ) -> Result<(), Problem> {
-        let action = operation.action(target);
-        self.audited(action, self.call_about_rights(target, operation.into_call())).await
-    }
-
-    /// Makes any call about `target`. Its vnode refuses a change of an owner unless the caller is one.
-    pub(super) async fn call(&self, target: &UserId, call: AccountCall) -> Result<AccountAnswer, Problem> {
-        self.ask(target, call).await.map_err(Problem::about_target)
-    }
-
     /// Makes a call that may end the ownership of `target`, in such a way that an owner remains: see
     /// [`AccountCall::OnBehalf`].
-    async fn call_about_rights(&self, target: &UserId, call: AccountCall) -> Result<(), Problem> {
+    async fn call_about_rights(&self, target: &UserId, call: AccountCall) -> Result<AccountAnswer, Problem> {
         if *target == self.user {
             return Err(Problem::OwnAccount);
         }
@@ -126,22 +100,36 @@ impl Admin {
             None
         };
         let call = AccountCall::OnBehalf { role: self.role, confirmed_after, call: Box::new(call) };
-        self.service.calls.ask(target, &call).await.map(drop).map_err(Problem::about_target)
+        self.service.calls.ask(target, &call).await.map_err(Problem::about_target)
     }
 
     /// Reads a user who has an account or has logged in with a token.
     pub(super) async fn read_target(&self, target: &UserId) -> Result<Summary, Problem> {
         self.summary(target).await.map_err(Problem::about_target)
     }
+}
 
-    /// Commits the entry of the audit log, then runs `change`, and records its outcome. `change` may be refused only
-    /// before it has changed anything.
-    pub(super) async fn audited<T>(
+impl Entrance for Admin {
+    type Error = Problem;
+
+    async fn audited<T>(
         &self,
         action: Action,
         change: impl Future<Output = Result<T, Problem>>,
     ) -> Result<T, Problem> {
         audit::run(self, &self.user, &self.from.to_string(), "a change in the console", action, change).await
+    }
+
+    /// The user's vnode refuses a change of an owner unless the caller is one.
+    async fn change(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, Problem> {
+        match call {
+            AccountCall::SetRole { .. } | AccountCall::Suspend => self.call_about_rights(user, call).await,
+            _ => self.ask(user, call).await.map_err(Problem::about_target),
+        }
+    }
+
+    fn link_maker(&self) -> Option<LinkMaker> {
+        Some(LinkMaker { user: self.user.clone(), access_at: self.access_at })
     }
 }
 

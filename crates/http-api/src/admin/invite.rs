@@ -8,9 +8,10 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use futures_util::future::join_all;
 use iris_admin::audit::Action;
-use iris_admin::operation::Operation;
+use iris_admin::entrance::Entrance as _;
 use iris_admin::operator::Operator as _;
 use iris_admin::secret::Secret;
+use iris_admin::users::{self, Invitee};
 use iris_admin::{invitation, management};
 use iris_server_limits::{CONSOLE_USERS_MAX, INVITATION_LINK_MS, RECOVERY_LINK_MS};
 use iris_types::UserId;
@@ -189,21 +190,15 @@ async fn create(admin: &Admin, person: &Person, role: Role) -> Result<Outcome, P
     let user = &person.user()?;
     let key = person.invitation.as_deref().map(public_key).transpose()?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    admin
-        .run(user, Operation::Create { name, role, link: secret.hash(), maker: Some(admin.as_maker()) })
-        .await?;
-    if let Some(key) = key {
-        invitation::set_key(admin, user, secret.hash(), key).await?;
-    }
-    management::list(admin, user).await?;
+    users::invite(admin, user, Invitee::New { name, role }, secret.hash(), key).await?;
     Ok(Outcome::Invited { link: secret.link_of(user) })
 }
 
 /// Makes an unused invitation link valid for its full time again. Its key stays, and so do the messages for that key.
 pub(super) async fn extend(admin: Admin, Body(body): Body<ExtendBody>) -> Result<Json<Extended>, Problem> {
     let (user, link) = parse_link(&body.link)?;
-    let call = AccountCall::ExtendLink { link, maker: Some(admin.as_maker()) };
-    admin.audited(Action::invite("sent again").about(&user), admin.call(&user, call)).await?;
+    let call = AccountCall::ExtendLink { link, maker: admin.link_maker() };
+    admin.audited(Action::invite("sent again").about(&user), admin.change(&user, call)).await?;
     Ok(Json(Extended { expires_in_s: INVITATION_LINK_MS / 1_000 }))
 }
 
@@ -220,12 +215,12 @@ pub(super) async fn replace(
     }
     let secret = Secret::for_link().map_err(Problem::internal)?;
     let link = secret.hash();
-    let maker = Some(admin.as_maker());
+    let maker = admin.link_maker();
     let call = AccountCall::Recover { link, maker: maker.clone() };
-    admin.audited(Action::invite("replaced").about(&target), admin.call(&target, call)).await?;
+    admin.audited(Action::invite("replaced").about(&target), admin.change(&target, call)).await?;
     let mut life_ms = RECOVERY_LINK_MS;
     if invitation::set_key(&admin, &target, link, key).await? {
-        admin.call(&target, AccountCall::ExtendLink { link, maker }).await?;
+        admin.change(&target, AccountCall::ExtendLink { link, maker }).await?;
         life_ms = INVITATION_LINK_MS;
     }
     management::list(&admin, &target).await?;

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use iris_admin::audit::Action;
+use iris_admin::entrance::Entrance as _;
 use iris_server_files::wall;
 
 use super::guard::Admin;

@@ -7,13 +7,14 @@ use axum::http::request::Parts;
 use iris_admin::api_key::KeyText;
 use iris_admin::audit::Action;
 use iris_admin::cells::is_before_upgrade;
+use iris_admin::entrance::Entrance;
 use iris_admin::operator::Operator;
 use iris_edge::{AddressKey, Clock as _};
 use iris_types::UserId;
 use iris_types::placement::Cells;
 use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, BotCall, DisplayName, KeyDetails, ManagerCall, Role, Scope,
-    SecretHash,
+    AccountAnswer, AccountCall, AccountRefusal, BotCall, DisplayName, KeyDetails, LinkMaker, ManagerCall,
+    Role, Scope, SecretHash,
 };
 
 use crate::audit;
@@ -91,15 +92,38 @@ impl Key {
         let call = AccountCall::Bot(BotCall::CheckKey { id: self.details.id, secret: self.secret });
         self.service.calls.call(&self.bot, &call).await.map(drop)
     }
+}
 
-    /// Runs `change` with its entry in the audit log, which names the bot and the key.
-    pub(super) async fn audited<T>(
+impl Entrance for Key {
+    type Error = Problem;
+
+    /// The entry names the bot and the key.
+    async fn audited<T>(
         &self,
         action: Action,
         change: impl Future<Output = Result<T, Problem>>,
     ) -> Result<T, Problem> {
         let from = format!("{}, key {}", self.from, self.details.id);
         audit::run(self, &self.bot, &from, "a change by an API key", action, change).await
+    }
+
+    /// A bot has only some of the calls, and only for the users whom it manages.
+    async fn change(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, Problem> {
+        let call = match call {
+            AccountCall::Suspend => ManagerCall::Suspend,
+            AccountCall::Resume => ManagerCall::Resume,
+            AccountCall::RevokeDevice { device } => ManagerCall::RevokeDevice { device, is_lost: true },
+            AccountCall::RetireDevice { device } => ManagerCall::RevokeDevice { device, is_lost: false },
+            AccountCall::Recover { link, maker: Some(maker) } => {
+                ManagerCall::MakeLink { link, key_created_at: maker.access_at }
+            }
+            _ => return Err(Problem::NotAllowed),
+        };
+        self.manage(user, call).await
+    }
+
+    fn link_maker(&self) -> Option<LinkMaker> {
+        Some(LinkMaker { user: self.bot.clone(), access_at: self.details.created_at })
     }
 }
 

@@ -4,8 +4,8 @@ use std::sync::{Arc, PoisonError};
 
 use axum::Json;
 use iris_admin::api_key::token_name;
-use iris_admin::audit::Action;
 use iris_admin::secret::Secret;
+use iris_admin::users;
 use iris_server_limits::{API_KEY_TOKEN_S, INVITATION_LINK_MS, RECOVERY_LINK_MS};
 use iris_types::UserId;
 use iris_vnode::account::{AccountAnswer, AccountCall, BotCall, ManagerCall};
@@ -125,10 +125,7 @@ async fn create_link(
 ) -> Result<Json<Link>, Problem> {
     let user = path.user()?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    let call = ManagerCall::MakeLink { link: secret.hash(), key_created_at: key.details.created_at };
-    let AccountAnswer::Summary(summary) =
-        key.audited(Action::recover().about(&user), key.manage(&user, call)).await?
-    else {
+    let AccountAnswer::Summary(summary) = users::recover(&key, &user, secret.hash()).await? else {
         return Err(Problem::unavailable());
     };
     let is_recovery = summary.can_sign_in();

@@ -1,15 +1,15 @@
 //! Reads all users, and creates and changes those whom a bot manages.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::Json;
 use axum::http::StatusCode;
 use futures_util::future::{join, join_all};
 use iris_admin::audit::Action;
+use iris_admin::entrance::Entrance as _;
 use iris_admin::operator::Operator as _;
-use iris_admin::{directory, management};
-use iris_server_limits::{SERVER_API_PAGE_USERS_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_admin::{directory, management, users};
+use iris_server_limits::SERVER_API_PAGE_USERS_MAX;
 use iris_types::UserId;
 use iris_types::keys::RevocationCause;
 use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails, ManagerCall, Summary};
@@ -239,8 +239,7 @@ async fn suspend_user(
     Path(path): Path<UserPath>,
 ) -> Result<Json<User>, Problem> {
     let user = path.user()?;
-    key.audited(Action::suspend().about(&user), key.manage(&user, ManagerCall::Suspend)).await?;
-    management::leave_groups(&key, &user).await.map_err(|_| Problem::GroupsNotLeft)?;
+    users::suspend(&key, &user).await?;
     describe(&key, &user).await
 }
 
@@ -263,12 +262,7 @@ async fn resume_user(
     Path(path): Path<UserPath>,
 ) -> Result<Json<User>, Problem> {
     let user = path.user()?;
-    let was_suspended = key.profile(&user).await.is_ok_and(|profile| profile.is_suspended);
-    key.audited(Action::resume().about(&user), key.manage(&user, ManagerCall::Resume)).await?;
-    if was_suspended {
-        // Tokens that are dated slightly ahead are revoked, too, and their dates are whole seconds.
-        tokio::time::sleep(Duration::from_millis(2 * TOKEN_AHEAD_MS_MAX)).await;
-    }
+    users::resume(&key, &user).await?;
     describe(&key, &user).await
 }
 
@@ -312,10 +306,8 @@ async fn revoke_device(
 ) -> Result<Json<Devices>, Problem> {
     let user = path.user()?;
     let device = request::device(&device)?;
-    let is_lost = lost.unwrap_or(true);
-    let cause = if is_lost { RevocationCause::Lost } else { RevocationCause::Retired };
-    let action = Action::revoke_device(device.as_str(), cause).about(&user);
-    key.audited(action, key.manage(&user, ManagerCall::RevokeDevice { device, is_lost })).await?;
+    let cause = if lost == Some(false) { RevocationCause::Retired } else { RevocationCause::Lost };
+    users::revoke_device(&key, &user, &device, cause).await?;
     devices_of(&key, &user).await
 }
 

@@ -1,106 +1,196 @@
 //! The server's side of the commands of `iris admin` that manage accounts.
 
-use anyhow::{Context, Result, bail};
-use iris_admin::management::{end_management, list};
+use anyhow::{Error, Result, anyhow};
+use iris_admin::audit::Action;
+use iris_admin::cells::is_before_upgrade;
+use iris_admin::entrance::Failure;
 use iris_admin::messages::{AccountChange, HAS_USERS, WITHOUT_KEY};
-use iris_admin::operation::Operation;
 use iris_admin::operator::Operator as _;
 use iris_admin::secret::Secret;
-use iris_core_runtime::Core;
+use iris_admin::users::{self, Invitee, Suspension};
+use iris_admin::{directory, invitation, management};
 use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
-use iris_worker::account::{
-    AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,
-};
+use iris_worker::account::{AccountRefusal, DisplayName, Role, SecretHash, Summary};
 
-use super::unchanged::{Unchanged, refused};
-use crate::core_operator::CoreOperator;
+use super::AdminSocket;
+use super::shell::Shell;
+use super::unchanged::{self, Unchanged};
 
-/// Changes an account. Returns the text for the operator, which is also logged.
-pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -> Result<String> {
-    let display_name = |name: &Option<String>| name.as_deref().map(str::parse).transpose();
-    let call = match change {
-        AccountChange::Create { name } => {
-            if CoreOperator(core).profile(user).await?.name.is_some() {
-                // An earlier attempt may have ended before the user was listed.
-                list(&CoreOperator(core), user).await?;
-                return Ok(format!("{user} exists already"));
+/// Note on the revocation of a device.
+const LOST_NOTE: &str =
+    "note: it counts as lost, so its messages are marked once another device of the user is online";
+
+impl AdminSocket {
+    /// Changes an account. Returns the text for the operator, which is also logged.
+    pub(super) async fn change_account(
+        &self,
+        shell: &Shell<'_>,
+        user: &UserId,
+        change: AccountChange,
+    ) -> Result<String> {
+        let display_name = |name: Option<String>| name.as_deref().map(str::parse).transpose();
+        let text = match change {
+            AccountChange::Create { name } => create(shell, user, name.parse()?).await?,
+            AccountChange::Invite { name, role, link } => {
+                let role = role.as_deref().map(str::parse).transpose()?;
+                invite(shell, user, Invitee::Any { name: display_name(name)?, role }, SecretHash(link))
+                    .await?
             }
-            // The secret is dropped, so only a later link opens the account.
-            AccountCall::Invite { name: Some(name.parse()?), link: Secret::for_link()?.hash() }
-        }
-        AccountChange::Invite { name, role: None, link } => {
-            AccountCall::Invite { name: display_name(name)?, link: SecretHash(*link) }
-        }
-        AccountChange::Invite { name, role: Some(role), link } => AccountCall::InviteWithRole {
-            name: display_name(name)?,
-            role: role.parse()?,
-            link: SecretHash(*link),
-        },
-        AccountChange::InviteFirstOwner { name, link } => {
-            first_owner(core, user, display_name(name)?, SecretHash(*link)).await?
-        }
-        AccountChange::SetInvitationKey { link, invitation } => {
-            let has_key = iris_admin::invitation::set_key(
-                &CoreOperator(core),
-                user,
-                SecretHash(*link),
-                invitation.clone(),
-            )
-            .await?;
-            return Ok(if has_key {
-                format!("the link of {user} has its key")
-            } else {
-                WITHOUT_KEY.to_owned()
-            });
-        }
-        AccountChange::SetRole { role } => Operation::SetRole(role.parse()?).into_call(),
-        AccountChange::Rename { name } => Operation::Rename(name.parse()?).into_call(),
-        AccountChange::Recover { link } => {
-            Operation::Recover { link: SecretHash(*link), maker: None }.into_call()
-        }
-        AccountChange::Erase { is_urgent } => Operation::Erase { is_urgent: *is_urgent }.into_call(),
-        AccountChange::Suspend => Operation::Suspend.into_call(),
-        AccountChange::Resume => Operation::Resume.into_call(),
-    };
-    let is_promotion = matches!(call, AccountCall::SetRole { role } if role > Role::Standard);
-    let note = if is_promotion { note_on_promotion(core, user).await } else { "" };
-    let was_known = match ask(core, user, call).await {
-        Ok(AccountAnswer::Done { was_known }) => was_known,
-        Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
-        _ => bail!("the answer of the core makes no sense: another version?"),
-    };
-    // A promotion ends the management by a bot, which may have kept the user out of the directory.
-    if is_promotion
-        || !matches!(
-            change,
-            AccountChange::Suspend
-                | AccountChange::Erase { .. }
-                | AccountChange::Resume
-                | AccountChange::SetRole { .. }
-        )
-    {
-        list(&CoreOperator(core), user)
-            .await
-            .context("cannot add the user to the directory: repeat the command")?;
+            AccountChange::InviteFirstOwner { name, link } => {
+                let invitee = first_owner(shell, user, display_name(name)?).await?;
+                invite(shell, user, invitee, SecretHash(link)).await?
+            }
+            // The invitation before it has the entry in the audit log.
+            AccountChange::SetInvitationKey { link, invitation } => {
+                let has_key = invitation::set_key(shell, user, SecretHash(link), invitation).await?;
+                if has_key { format!("the link of {user} has its key") } else { WITHOUT_KEY.to_owned() }
+            }
+            AccountChange::SetRole { role } => set_role(shell, user, role.parse()?).await?,
+            AccountChange::Rename { name } => {
+                users::rename(shell, user, name.parse()?).await.map_err(about(user))?;
+                format!("{user} has the new display name")
+            }
+            AccountChange::Recover { link } => {
+                users::recover(shell, user, SecretHash(link)).await.map_err(about(user))?;
+                format!(
+                    "{user} has a recovery link: it works once, within 24 hours, and signs out all other devices"
+                )
+            }
+            AccountChange::Resume => {
+                users::resume(shell, user).await.map_err(about(user))?;
+                format!("{user} may sign in again")
+            }
+            AccountChange::Suspend => return self.suspend(shell, user).await,
+            AccountChange::Erase { is_urgent } => return self.erase(shell, user, is_urgent).await,
+        };
+        Ok(self.recorded(text).await)
     }
-    Ok(reply(user, change, was_known) + note)
+
+    async fn suspend(&self, shell: &Shell<'_>, user: &UserId) -> Result<String> {
+        let usual = format!("{user} is suspended: every sign-in and token is refused");
+        match users::suspend(shell, user).await {
+            Ok(Suspension { was_known, groups_left }) => {
+                let text = if was_known {
+                    usual
+                } else {
+                    format!("{user} is suspended\nwarning: this name was never used here; check its spelling")
+                };
+                Ok(format!("{}\ngroups left: {groups_left}", self.recorded(text).await))
+            }
+            Err(Failure::GroupsNotLeft(refusal)) => {
+                let text = self.recorded(usual).await;
+                Err(anyhow!("{text}\n  but the user has not left all groups: repeat the command: {refusal}"))
+            }
+            Err(failure) => Err(about(user)(failure)),
+        }
+    }
+
+    async fn erase(&self, shell: &Shell<'_>, user: &UserId, is_urgent: bool) -> Result<String> {
+        let text = format!(
+            "{user} is erased, and the name cannot be used again\n\
+             note: sent files stay with their messages; `iris admin files remove --user {user}` removes them"
+        );
+        match users::erase(shell, user, is_urgent).await {
+            Ok(()) => Ok(self.recorded(text).await),
+            Err(Failure::Unfinished(refusal)) => {
+                let text = self.recorded(text).await;
+                Err(anyhow!(
+                    "{text}\n  but the user may be in the directory or in groups: repeat the command: {refusal}"
+                ))
+            }
+            Err(failure) => Err(about(user)(failure)),
+        }
+    }
+
+    pub(super) async fn sign_out(&self, shell: &Shell<'_>, user: &UserId) -> Result<String> {
+        users::sign_out(shell, user).await.map_err(|failure| anyhow!("refused: {failure}"))?;
+        Ok(self.recorded(format!("every token issued to {user} so far is refused")).await)
+    }
+
+    pub(super) async fn revoke_device(&self, shell: &Shell<'_>, user: &str, device: &str) -> Result<String> {
+        let subject = format!("the device {device} of {user}");
+        users::revoke_device(shell, &UserId::new(user)?, &DeviceId::new(device)?, RevocationCause::Lost)
+            .await
+            .map_err(|failure| anyhow!("{subject}: refused: {failure}"))?;
+        Ok(self.recorded(format!("{subject} is refused\n{LOST_NOTE}")).await)
+    }
+
+    pub(super) async fn retire_device(&self, shell: &Shell<'_>, user: &str, device: &str) -> Result<String> {
+        let subject = format!("the device {device} of {user}");
+        users::revoke_device(shell, &UserId::new(user)?, &DeviceId::new(device)?, RevocationCause::Retired)
+            .await
+            .map_err(|failure| match failure {
+                Failure::Refused(refusal) if is_before_upgrade(refusal) => {
+                    anyhow!("--retired works only after `iris upgrade --finish`")
+                }
+                _ => anyhow!("{subject}: {failure}"),
+            })?;
+        Ok(self.recorded(format!("{subject} is refused")).await)
+    }
 }
 
-/// Makes the call. A role above the standard one ends the management by a bot.
-async fn ask(core: &Core, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
-    let operator = CoreOperator(core);
-    match call {
-        AccountCall::SetRole { role } | AccountCall::InviteWithRole { role, .. } if role > Role::Standard => {
-            end_management(&operator, user, operator.ask(user, call)).await
-        }
-        _ => operator.ask(user, call).await,
+/// Makes an account that only a later link opens, unless the user has one.
+async fn create(shell: &Shell<'_>, user: &UserId, name: DisplayName) -> Result<String> {
+    if shell.profile(user).await?.name.is_some() {
+        // An earlier attempt may have ended before the user was listed.
+        management::list(shell, user).await?;
+        return Ok(format!("{user} exists already"));
     }
+    invite(shell, user, Invitee::Any { name: Some(name), role: None }, Secret::for_link()?.hash()).await?;
+    Ok(format!("{user} has an account"))
+}
+
+async fn invite(shell: &Shell<'_>, user: &UserId, invitee: Invitee, link: SecretHash) -> Result<String> {
+    let was_known = users::invite(shell, user, invitee, link, None).await.map_err(about(user))?;
+    let note = if was_known {
+        "\nnote: this name was in use or invited before; earlier links end, and this one opens all its messages"
+    } else {
+        ""
+    };
+    Ok(format!("{user} is invited: the link works once, within 7 days{note}"))
+}
+
+/// Returns the first owner as an invitee. The invitation may replace that owner's own unused link, but opens nothing else.
+async fn first_owner(shell: &Shell<'_>, user: &UserId, name: Option<DisplayName>) -> Result<Invitee> {
+    let listed = directory::page(shell, None).await.complete()?;
+    let is_alone = listed.iter().all(|other| other == user);
+    match shell.summary(user).await {
+        Err(AccountRefusal::NoAccount) if is_alone => {
+            Ok(Invitee::New { name: name.unwrap_or_else(|| user.into()), role: Role::Owner })
+        }
+        Ok(Summary {
+            role: Role::Owner,
+            is_suspended: false,
+            has_password: false,
+            passkeys: 0,
+            last_seen: None,
+            ..
+        }) if is_alone => Ok(Invitee::Any { name, role: Some(Role::Owner) }),
+        Ok(_) | Err(AccountRefusal::NoAccount) => {
+            // The audit log has refused requests, too.
+            let refusal = async { Err(Unchanged(HAS_USERS.to_owned()).into()) };
+            shell.run(Action::invite(Role::Owner.name()).about(user), refusal, unchanged::outcome_of).await
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+async fn set_role(shell: &Shell<'_>, user: &UserId, role: Role) -> Result<String> {
+    let note = if role > Role::Standard { note_on_promotion(shell, user).await } else { "" };
+    users::set_role(shell, user, role).await.map_err(about(user))?;
+    Ok(if role == Role::Owner {
+        format!(
+            "{user} is an owner\nnote: a link that was made for {user} before that does not work any more{note}"
+        )
+    } else {
+        format!("{user} has the role {}{note}", role.name())
+    })
 }
 
 /// Returns the further line of the reply to a promotion, if a bot could sign the user in.
-async fn note_on_promotion(core: &Core, user: &UserId) -> &'static str {
-    match CoreOperator(core).summary(user).await {
+async fn note_on_promotion(shell: &Shell<'_>, user: &UserId) -> &'static str {
+    match shell.summary(user).await {
         Ok(Summary { is_opened_by_bot: true, .. }) => {
             "\nnote: password and passkeys came from a bot's link, and have ended: use `iris admin recover`"
         }
@@ -111,84 +201,18 @@ async fn note_on_promotion(core: &Core, user: &UserId) -> &'static str {
     }
 }
 
-/// Revokes a device that is only no longer used. Returns the text for the operator.
-pub(super) async fn retire_device(core: &Core, user: &str, device: &str) -> Result<String> {
-    let subject = format!("the device {device} of {user}");
-    let user = UserId::new(user)?;
-    let operation =
-        Operation::RevokeDevice { device: DeviceId::new(device)?, cause: RevocationCause::Retired };
-    match CoreOperator(core).ask(&user, operation.into_call()).await {
-        Ok(_) => Ok(format!("{subject} is refused")),
-        Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
-            bail!(Unchanged("--retired works only after `iris upgrade --finish`".to_owned()))
+/// Returns the function that turns a failure about `user` into an error with the way out.
+pub(super) fn about(user: &UserId) -> impl Fn(Failure) -> Error {
+    move |failure| match failure {
+        Failure::Refused(refusal) => anyhow!("{user}: {refusal}{}", way_out(refusal)),
+        Failure::Unfinished(refusal) => {
+            anyhow!("cannot add the user to the directory: repeat the command: {refusal}")
         }
-        Err(refusal) => Err(refused(refusal, format!("{subject}: {refusal}"))),
+        _ => failure.into(),
     }
 }
 
-fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {
-    match (change, was_known) {
-        (AccountChange::Create { .. } | AccountChange::SetInvitationKey { .. }, _) => {
-            format!("{user} has an account")
-        }
-        (AccountChange::Invite { .. }, false) | (AccountChange::InviteFirstOwner { .. }, _) => {
-            format!("{user} is invited: the link works once, within 7 days")
-        }
-        (AccountChange::Invite { .. }, true) => format!(
-            "{user} is invited: the link works once, within 7 days\n\
-             note: this name was in use or invited before; earlier links end, and this one opens all its messages"
-        ),
-        (AccountChange::Recover { .. }, _) => {
-            format!(
-                "{user} has a recovery link: it works once, within 24 hours, and signs out all other devices"
-            )
-        }
-        (AccountChange::Suspend, true) => format!("{user} is suspended: every sign-in and token is refused"),
-        (AccountChange::Suspend, false) => {
-            format!("{user} is suspended\nwarning: this name was never used here; check its spelling")
-        }
-        (AccountChange::Erase { .. }, _) => format!(
-            "{user} is erased, and the name cannot be used again\nnote: sent files stay with their messages; `iris admin files remove --user {user}` removes them"
-        ),
-        (AccountChange::Rename { .. }, _) => format!("{user} has the new display name"),
-        (AccountChange::Resume, _) => format!("{user} may sign in again"),
-        (AccountChange::SetRole { role }, _) if role == Role::Owner.name() => {
-            format!(
-                "{user} is an owner\nnote: a link that was made for {user} before that does not work any more"
-            )
-        }
-        (AccountChange::SetRole { role }, _) => format!("{user} has the role {role}"),
-    }
-}
-
-/// Returns the call that invites the first owner. It may replace that owner's own unused link, but opens nothing else.
-async fn first_owner(
-    core: &Core,
-    user: &UserId,
-    name: Option<DisplayName>,
-    link: SecretHash,
-) -> Result<AccountCall> {
-    let listed = iris_admin::directory::page(&CoreOperator(core), None).await.complete()?;
-    let is_alone = listed.iter().all(|other| other == user);
-    match CoreOperator(core).summary(user).await {
-        Err(AccountRefusal::NoAccount) if is_alone => {
-            let name = name.unwrap_or_else(|| user.into());
-            Ok(Operation::Create { name, role: Role::Owner, link, maker: None }.into_call())
-        }
-        Ok(Summary {
-            role: Role::Owner,
-            is_suspended: false,
-            has_password: false,
-            passkeys: 0,
-            last_seen: None,
-            ..
-        }) if is_alone => Ok(AccountCall::Invite { name, link }),
-        Ok(_) | Err(AccountRefusal::NoAccount) => bail!(Unchanged(HAS_USERS.to_owned())),
-        Err(refusal) => Err(refusal.into()),
-    }
-}
-
-pub(super) const fn way_out(refusal: AccountRefusal) -> &'static str {
+const fn way_out(refusal: AccountRefusal) -> &'static str {
     match refusal {
         AccountRefusal::Exists => {
             "\n  choose another name, or use `iris admin recover` if it is the same person"

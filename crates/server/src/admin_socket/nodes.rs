@@ -49,7 +49,7 @@ pub(super) async fn act(
 pub(super) fn action(request: &NodeRequest) -> Action {
     match request {
         NodeRequest::Token { node, role, .. } => Action::new("join-token").about(node).detail(role),
-        NodeRequest::Remove { node, undo: false } => Action::new("remove-node").about(node),
+        NodeRequest::Remove { node, undo: false } => Action::new("remove-node").about(node).urgent(),
         NodeRequest::Remove { node, undo: true } => Action::new("remove-node").about(node).detail("undo"),
     }
 }

@@ -8,6 +8,11 @@ use iris_worker::account::{AccountRefusal, Outcome};
 #[error("{0}")]
 pub(super) struct Unchanged(pub(super) String);
 
+/// Returns the outcome of a command that has failed with `error`.
+pub(super) fn outcome_of(error: &anyhow::Error) -> Outcome {
+    if error.is::<Unchanged>() { Outcome::Refused } else { Outcome::Unknown }
+}
+
 /// Returns the error with this `text` for a command whose only change was refused.
 pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
     match refusal {

@@ -4,11 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use iris_admin::settings_reader::SettingsReader;
 use iris_edge::{
     CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock,
     WebAddress, WebListener,
 };
-use iris_http_api::{Answers, Api, ApiConfig, SettingsReader};
+use iris_http_api::{Answers, Api, ApiConfig};
 use iris_protocol::Versions;
 use iris_types::traces::Tracer;
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use anyhow::{Context, Result};
-use iris_http_api::SettingsReader;
+use iris_admin::settings_reader::SettingsReader;
 
 use super::core_node::CoreNode;
 use crate::admin_socket::AdminSocket;

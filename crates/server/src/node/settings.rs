@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use iris_admin::limits::Limits;
 use iris_admin::organisation::Settings;
-use iris_http_api::SettingsRequests;
+use iris_admin::settings_reader::SettingsRequests;
 use iris_server_limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;
 
