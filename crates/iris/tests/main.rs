@@ -25,6 +25,7 @@ mod doctor_database;
 mod documented_clusters;
 mod edges_apart;
 mod encryption;
+mod entrances;
 mod exit_codes;
 mod files;
 mod gateways;

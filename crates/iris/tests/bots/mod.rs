@@ -18,9 +18,9 @@ const DOCUMENT: &str = include_str!("../../../../docs/build/server-api.md");
 const ALL_SCOPES: &str = "chat,users:read,users:write,users:sign-in";
 
 /// A development server in a folder of its own.
-struct World {
-    server: DevServer,
-    folder: tempfile::TempDir,
+pub(crate) struct World {
+    pub(crate) server: DevServer,
+    pub(crate) folder: tempfile::TempDir,
 }
 
 impl World {
@@ -28,25 +28,25 @@ impl World {
         Self::with(|server| server)
     }
 
-    fn with(change: impl FnOnce(DevServer) -> DevServer) -> Self {
+    pub(crate) fn with(change: impl FnOnce(DevServer) -> DevServer) -> Self {
         let folder = tempfile::tempdir().unwrap();
         Self { server: change(DevServer::new(&folder.path().join("iris-dev"))).started(), folder }
     }
 
     /// Runs a command for the server. Returns its output, or its errors if it has failed.
-    fn command(&self, words: &str) -> Result<String, String> {
+    pub(crate) fn command(&self, words: &str) -> Result<String, String> {
         let (code, output, errors) =
             run(iris().args(words.split(' ')).arg("--dir").arg(self.server.directory()));
         if code == Some(0) { Ok(output.trim().to_owned()) } else { Err(errors) }
     }
 
     #[track_caller]
-    fn admin(&self, words: &str) -> String {
+    pub(crate) fn admin(&self, words: &str) -> String {
         self.command(&format!("admin {words}")).unwrap()
     }
 
     /// Makes a bot with all scopes, and returns its key.
-    fn bot(&self, name: &str) -> String {
+    pub(crate) fn bot(&self, name: &str) -> String {
         self.admin(&format!("bot create {name} --scope {ALL_SCOPES}"))
     }
 
@@ -59,12 +59,12 @@ impl World {
     }
 
     /// Sends a request with a body that fits every route. Returns the answer, or the code of the problem.
-    fn ask(&self, key: &str, line: &str) -> Result<Value, String> {
+    pub(crate) fn ask(&self, key: &str, line: &str) -> Result<Value, String> {
         let reply = self.request(key, line, &json!({"name": "Some Name", "device": "web"}));
         if reply.status < 300 { Ok(reply.json()) } else { Err(reply.problem().1) }
     }
 
-    fn id_of(&self, key: &str) -> String {
+    pub(crate) fn id_of(&self, key: &str) -> String {
         self.ask(key, "GET /me").unwrap()["key"].as_str().unwrap().to_owned()
     }
 
@@ -74,7 +74,7 @@ impl World {
     }
 
     /// Returns a link for a managed user, as [`Api::use_link`] takes it.
-    fn link(&self, key: &str, user: &str) -> String {
+    pub(crate) fn link(&self, key: &str, user: &str) -> String {
         format!(
             "#link={}",
             self.ask(key, &format!("POST /users/{user}/links")).unwrap()["link"].as_str().unwrap()
@@ -103,14 +103,14 @@ impl World {
     }
 
     /// Loses all data, and restores the backup in the folder `backups`.
-    fn restore(&mut self) {
+    pub(crate) fn restore(&mut self) {
         self.server.kill();
         std::fs::remove_dir_all(self.server.data()).unwrap();
         self.command(&format!("restore {}", self.folder.path().join("backups").display())).unwrap();
         self.server.restart();
     }
 
-    fn back_up(&self) {
+    pub(crate) fn back_up(&self) {
         self.command(&format!("backup --to {}", self.folder.path().join("backups").display())).unwrap();
     }
 }
