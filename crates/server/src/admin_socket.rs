@@ -182,7 +182,7 @@ impl AdminSocket {
         let shell = Shell::new(CoreOperator(&self.core), from, self.allowance());
         let result = match request {
             AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&shell, &request).await,
-            _ => audit::run(&shell, &request, self.act(&shell, request.clone())).await,
+            _ => audit::run(&shell, &request, Box::pin(self.act(&shell, request.clone()))).await,
         };
         // These replies are long lists for the command, not sentences.
         let is_list = matches!(
