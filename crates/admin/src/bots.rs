@@ -149,15 +149,14 @@ pub async fn adopt<E: Entrance>(entrance: &E, bot: &UserId, user: &UserId) -> Re
         entrance.change(user, AccountCall::Index { manager: Some(bot.clone()) }).await?;
         entrance.change(user, AccountCall::Bot(BotCall::SetManager { bot: Some(bot.clone()) })).await
     };
-    let action = Action::new("adopt").about(user).detail(bot);
-    management::end_management(entrance, user, entrance.audited(action, change)).await.map(drop)
+    management::end_management(entrance, user, Action::new("adopt").detail(bot), change).await.map(drop)
 }
 
 /// Ends the management of a user, who is in the directory from then on.
 pub async fn release<E: Entrance>(entrance: &E, user: &UserId) -> Result<(), E::Error> {
     let call = AccountCall::Bot(BotCall::SetManager { bot: None });
-    let change = audited_call(entrance, user, Action::new("release").urgent(), call);
-    management::end_management(entrance, user, change).await?;
+    let action = Action::new("release").urgent();
+    management::end_management(entrance, user, action, entrance.change(user, call)).await?;
     Ok(users::list(entrance, user).await?)
 }
 

@@ -6,9 +6,11 @@ use futures_util::future::{join_all, join3};
 use iris_server_files::{random, wall};
 use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::{ErrorCode, MessageId, UserId};
-use iris_vnode::account::{AccountCall, AccountRefusal, CellCall, DirectoryEntry};
+use iris_vnode::account::{AccountCall, AccountRefusal, CellCall, DirectoryEntry, Summary};
 
+use crate::audit::Action;
 use crate::cells;
+use crate::entrance::Entrance;
 use crate::operator::{Memberships, Operator, UNAVAILABLE};
 
 /// Writes the user's names into the user directory. A link is handed out only after this, so that everybody who can sign in
@@ -66,19 +68,24 @@ pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Res
     }
 }
 
-/// Runs a `change` that ends the management of `user` if a bot has it. That revokes all tokens, so this then waits until new
-/// ones work.
-pub(crate) async fn end_management<T, E>(
-    operator: &impl Operator,
+/// Runs a `change` that ends the management of `user` if a bot has it, with its entry in the audit log. That revokes all
+/// tokens, so this then waits until new ones work. Also returns the user's summary from before the change, if there is one.
+pub(crate) async fn end_management<E: Entrance, T>(
+    entrance: &E,
     user: &UserId,
-    change: impl Future<Output = Result<T, E>>,
-) -> Result<T, E> {
-    let was_managed = operator.summary(user).await.is_ok_and(|summary| summary.managed_by.is_some());
-    let changed = change.await?;
-    if was_managed {
+    action: Action,
+    change: impl Future<Output = Result<T, E::Error>>,
+) -> Result<(T, Option<Summary>), E::Error> {
+    // The read comes behind the entry, so that an attempt is recorded even if the user's region does not answer.
+    let attempt = async {
+        let before = entrance.summary(user).await.ok();
+        Ok((change.await?, before))
+    };
+    let (changed, before) = entrance.audited(action.about(user), attempt).await?;
+    if before.as_ref().is_some_and(|summary| summary.managed_by.is_some()) {
         wait_for_new_tokens().await;
     }
-    Ok(changed)
+    Ok((changed, before))
 }
 
 /// Waits after a revocation of all tokens of a user until new ones are accepted.

@@ -272,7 +272,8 @@ impl Change {
     }
 
     /// Returns the description for the audit log. The name comes last, because long descriptions are cut.
-    fn action(&self) -> Action {
+    /// Returns the entry of the audit log for this change.
+    pub fn action(&self) -> Action {
         let text =
             |(key, value): (&str, Option<String>)| format!("{key}={}", value.as_deref().unwrap_or("default"));
         Action::new("settings").detail(self.values().map(text).collect::<Vec<_>>().join(", "))

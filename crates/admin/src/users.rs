@@ -9,7 +9,7 @@ use futures_util::future::join;
 use iris_server_limits::CELL_ANSWER_MS_MAX;
 use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, UserId};
-use iris_vnode::account::{AccountAnswer, AccountCall, DisplayName, Role, SecretHash};
+use iris_vnode::account::{AccountAnswer, AccountCall, DisplayName, Role, SecretHash, Summary};
 
 use crate::audit::Action;
 use crate::entrance::{Entrance, Failure};
@@ -51,11 +51,12 @@ pub async fn invite<E: Entrance>(
         }
         Invitee::Any { name, role: None } => (None, AccountCall::Invite { name, link }),
     };
-    let change = audited_call(entrance, user, Action::invite(role.map_or("", Role::name)), call);
+    let action = Action::invite(role.map_or("", Role::name));
     let answer = if role.is_some_and(|role| role > Role::Standard) {
-        end_management(entrance, user, change).await?
+        let (answer, _) = end_management(entrance, user, action, entrance.change(user, call)).await?;
+        answer
     } else {
-        change.await?
+        audited_call(entrance, user, action, call).await?
     };
     if let Some(key) = key {
         invitation::set_key(entrance, user, link, key).await.map_err(Failure::Unfinished)?;
@@ -73,7 +74,10 @@ pub async fn recover<E: Entrance>(
 ) -> Result<AccountAnswer, E::Error> {
     let call = AccountCall::Recover { link, maker: entrance.link_maker() };
     let answer = audited_call(entrance, user, Action::new("recover"), call).await?;
-    list(entrance, user).await?;
+    // A bot decides itself if its users are listed, and must get its link even if the directory cannot be written.
+    if !matches!(answer, AccountAnswer::Summary(_)) {
+        list(entrance, user).await?;
+    }
     Ok(answer)
 }
 
@@ -84,16 +88,23 @@ pub async fn rename<E: Entrance>(entrance: &E, user: &UserId, name: DisplayName)
     Ok(list(entrance, user).await?)
 }
 
-/// Changes the role. A role above the standard one ends the management by a bot.
-pub async fn set_role<E: Entrance>(entrance: &E, user: &UserId, role: Role) -> Result<(), E::Error> {
+/// Changes the role. A role above the standard one ends the management by a bot. Returns the user's summary from before such a
+/// promotion.
+pub async fn set_role<E: Entrance>(
+    entrance: &E,
+    user: &UserId,
+    role: Role,
+) -> Result<Option<Summary>, E::Error> {
     let action = Action::set_role(role);
     let call = AccountCall::SetRole { role };
     if role == Role::Standard {
-        return audited_call(entrance, user, action.urgent(), call).await.map(drop);
+        audited_call(entrance, user, action.urgent(), call).await?;
+        return Ok(None);
     }
-    end_management(entrance, user, audited_call(entrance, user, action, call)).await?;
+    let (_, before) = end_management(entrance, user, action, entrance.change(user, call)).await?;
     // The bot may have kept the user out of the directory.
-    Ok(list(entrance, user).await?)
+    list(entrance, user).await?;
+    Ok(before)
 }
 
 /// Refuses every sign-in and token of the user, and takes the user out of all groups.
@@ -105,8 +116,13 @@ pub async fn suspend<E: Entrance>(entrance: &E, user: &UserId) -> Result<Suspens
 
 /// Ends a suspension. That revokes the tokens which were issued during it, so this then waits until new ones work.
 pub async fn resume<E: Entrance>(entrance: &E, user: &UserId) -> Result<(), E::Error> {
-    let was_active = entrance.profile(user).await.is_ok_and(|profile| !profile.is_suspended);
-    audited_call(entrance, user, Action::new("resume"), AccountCall::Resume).await?;
+    // The read comes behind the entry, so that an attempt is recorded even if the user's region does not answer.
+    let attempt = async {
+        let was_active = entrance.profile(user).await.is_ok_and(|profile| !profile.is_suspended);
+        entrance.change(user, AccountCall::Resume).await?;
+        Ok(was_active)
+    };
+    let was_active = entrance.audited(Action::new("resume").about(user), attempt).await?;
     if !was_active {
         wait_for_new_tokens().await;
     }

@@ -104,7 +104,7 @@ impl AdminSocket {
     }
 
     pub(super) async fn sign_out(&self, shell: &Shell<'_>, user: &UserId) -> Result<String> {
-        users::sign_out(shell, user).await.map_err(|failure| anyhow!("refused: {failure}"))?;
+        users::sign_out(shell, user).await.map_err(|failure| anyhow!(not_revoked(&failure)))?;
         Ok(self.recorded(format!("every token issued to {user} so far is refused")).await)
     }
 
@@ -112,7 +112,7 @@ impl AdminSocket {
         let subject = format!("the device {device} of {user}");
         users::revoke_device(shell, &UserId::new(user)?, &DeviceId::new(device)?, RevocationCause::Lost)
             .await
-            .map_err(|failure| anyhow!("{subject}: refused: {failure}"))?;
+            .map_err(|failure| anyhow!("{subject}: {}", not_revoked(&failure)))?;
         Ok(self.recorded(format!("{subject} is refused\n{LOST_NOTE}")).await)
     }
 
@@ -127,6 +127,16 @@ impl AdminSocket {
                 _ => anyhow!("{subject}: {failure}"),
             })?;
         Ok(self.recorded(format!("{subject} is refused")).await)
+    }
+}
+
+/// Describes why a revocation has not been confirmed.
+fn not_revoked(failure: &Failure) -> String {
+    match failure {
+        Failure::Refused(AccountRefusal::Other(Refusal { code: ErrorCode::Draining, .. })) => {
+            "the server is stopping; ask again when it is back".to_owned()
+        }
+        failure => format!("refused: {failure}"),
     }
 }
 
@@ -177,8 +187,8 @@ async fn first_owner(shell: &Shell<'_>, user: &UserId, name: Option<DisplayName>
 }
 
 async fn set_role(shell: &Shell<'_>, user: &UserId, role: Role) -> Result<String> {
-    let note = if role > Role::Standard { note_on_promotion(shell, user).await } else { "" };
-    users::set_role(shell, user, role).await.map_err(about(user))?;
+    let before = users::set_role(shell, user, role).await.map_err(about(user))?;
+    let note = note_on_promotion(before.as_ref());
     Ok(if role == Role::Owner {
         format!(
             "{user} is an owner\nnote: a link that was made for {user} before that does not work any more{note}"
@@ -189,12 +199,12 @@ async fn set_role(shell: &Shell<'_>, user: &UserId, role: Role) -> Result<String
 }
 
 /// Returns the further line of the reply to a promotion, if a bot could sign the user in.
-async fn note_on_promotion(shell: &Shell<'_>, user: &UserId) -> &'static str {
-    match shell.summary(user).await {
-        Ok(Summary { is_opened_by_bot: true, .. }) => {
+fn note_on_promotion(before: Option<&Summary>) -> &'static str {
+    match before {
+        Some(Summary { is_opened_by_bot: true, .. }) => {
             "\nnote: password and passkeys came from a bot's link, and have ended: use `iris admin recover`"
         }
-        Ok(Summary { managed_by: Some(_), .. }) => {
+        Some(Summary { managed_by: Some(_), .. }) => {
             "\nnote: no bot manages this user any more, and all sessions and tokens have ended"
         }
         _ => "",

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, anyhow};
 use iris_admin::cells::is_before_upgrade;
-use iris_admin::entrance::Failure;
+use iris_admin::entrance::{Entrance as _, Failure};
 use iris_admin::messages::organisation::OrganisationRequest;
 use iris_admin::organisation::{Change, Settings};
 use iris_admin::ownerless;
@@ -44,7 +44,14 @@ impl AdminSocket {
     }
 
     async fn change_settings(&self, shell: &Shell<'_>, change: &Change) -> Result<String> {
-        change.make(shell, &self.settings).await.map_err(|failure| match failure {
+        let result = match change.make(shell, &self.settings).await {
+            // The attempt is of interest, for example one to shorten the retention too far.
+            Err(invalid @ Failure::InvalidSettings(_)) => {
+                shell.audited(change.action(), async { Err(invalid) }).await
+            }
+            result => result,
+        };
+        result.map_err(|failure| match failure {
             Failure::InvalidSettings(_) => {
                 anyhow!("{failure}\n  `iris admin settings` shows all keys and ranges")
             }

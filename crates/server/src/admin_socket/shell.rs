@@ -184,7 +184,7 @@ mod tests {
         let shell = Shell::new(Damaged, "root", Duration::ZERO);
         let anna = UserId::new("anna").unwrap();
         let refused = [
-            users::set_role(&shell, &anna, Role::Administrator).await,
+            users::set_role(&shell, &anna, Role::Administrator).await.map(drop),
             users::resume(&shell, &anna).await,
             users::recover(&shell, &anna, SecretHash([1; 32])).await.map(drop),
         ];
