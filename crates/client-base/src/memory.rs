@@ -46,13 +46,13 @@ pub struct MemoryDatabase {
 }
 
 impl MemoryDatabase {
-    /// Applies the changes of one [`crate::Output::Store`] immediately. Returns the last argument for
-    /// [`crate::ClientCore::stored`].
+    /// Applies the changes of one `Output::Store` immediately. Returns the last argument for
+    /// `ClientCore::stored`.
     pub fn apply(&mut self, operations: Vec<StoreOperation>) -> Vec<Recognised> {
         operations.into_iter().filter_map(|operation| self.apply_one(operation)).collect()
     }
 
-    /// Adds the changes of one [`crate::Output::Store`] to the queue, so that they are not durable yet.
+    /// Adds the changes of one `Output::Store` to the queue, so that they are not durable yet.
     pub fn queue(&mut self, token: StoreToken, operations: Vec<StoreOperation>) {
         self.queued.push_back((token, operations));
     }
@@ -63,7 +63,7 @@ impl MemoryDatabase {
         !self.queued.is_empty()
     }
 
-    /// Applies the oldest queued changes. Returns the arguments for [`crate::ClientCore::stored`], `None` if the queue
+    /// Applies the oldest queued changes. Returns the arguments for `ClientCore::stored`, `None` if the queue
     /// is empty.
     pub fn apply_next(&mut self) -> Option<(StoreToken, Vec<Recognised>)> {
         let (token, operations) = self.queued.pop_front()?;
@@ -93,7 +93,7 @@ impl MemoryDatabase {
         self.cursor.offset
     }
 
-    /// Returns the content with which a new [`crate::ClientCore`] starts.
+    /// Returns the content with which a new `ClientCore` starts.
     #[must_use]
     pub fn restored(&self) -> Restored {
         Restored {

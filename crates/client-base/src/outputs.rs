@@ -7,7 +7,7 @@ use crate::{MemoryDatabase, Recognised, StoreOperation, StoreToken};
 /// The receiver of what a part does in a turn. `E` is the part's type of events.
 ///
 /// All operations of one turn are stored in one transaction, together with those of the other parts.
-pub trait Outputs<E>: fmt::Debug {
+pub trait Outputs<E> {
     fn store(&mut self, operation: StoreOperation);
 
     /// Passes an event to the application now.
@@ -20,6 +20,13 @@ pub trait Outputs<E>: fmt::Debug {
     fn newest_token(&self) -> StoreToken;
 
     fn is_durable(&self, token: StoreToken) -> bool;
+}
+
+/// Writes only the name. With `Debug` as a supertrait, the WebAssembly would carry the formatting of all events.
+impl<E> fmt::Debug for dyn Outputs<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Outputs")
+    }
 }
 
 /// Outputs with a database in memory, for tests and examples of a part alone.
@@ -45,7 +52,7 @@ impl<E> Default for MemoryOutputs<E> {
     }
 }
 
-impl<E: fmt::Debug> MemoryOutputs<E> {
+impl<E> MemoryOutputs<E> {
     /// Ends a turn: stores its operations, and passes on the events that have waited for that. Returns the results of reads.
     pub fn commit(&mut self) -> Vec<Recognised> {
         self.durable = self.newest_token();
@@ -54,7 +61,7 @@ impl<E: fmt::Debug> MemoryOutputs<E> {
     }
 }
 
-impl<E: fmt::Debug> Outputs<E> for MemoryOutputs<E> {
+impl<E> Outputs<E> for MemoryOutputs<E> {
     fn store(&mut self, operation: StoreOperation) {
         self.operations.push(operation);
     }

@@ -11,7 +11,7 @@ use iris_types::{
 
 use crate::Failure;
 
-/// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
+/// Number of an `Output::Store`, for `ClientCore::stored`. Later outputs have greater numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StoreToken(pub u64);
 
@@ -174,7 +174,7 @@ pub struct ErasedMessage {
 }
 
 /// A finding of the database: a message from before a restore of the server, or the result of a read. The driver passes
-/// it to [`crate::ClientCore::stored`]. Findings of one kind are in the order of their operations.
+/// it to `ClientCore::stored`. Findings of one kind are in the order of their operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Recognised {
     /// The message of the [`StoreOperation::PutReceived`] at this offset is a duplicate.
@@ -189,7 +189,7 @@ pub enum Recognised {
 
 /// A change of the local database.
 ///
-/// The changes of one [`crate::Output::Store`] are applied in order, together or not at all. Different outputs are
+/// The changes of one `Output::Store` are applied in order, together or not at all. Different outputs are
 /// applied in the order of their tokens. Offsets always ascend. They are the server's offsets plus [`Restored::base`],
 /// which grows when the server is restored from a backup and its own offsets go back.
 #[derive(Clone, Debug, PartialEq, Eq)]

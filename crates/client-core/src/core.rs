@@ -38,7 +38,7 @@ use iris_types::request::{Request, RevokeDevice, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
 use self::encryption::Encryption;
-use self::timeline_news::DoubtSigns;
+use self::timeline_news::EncryptionWatch;
 use crate::conversations::Conversations;
 use crate::inbox::Inbox;
 use crate::journal::{Journal, LastMessage, restore_clock};
@@ -84,7 +84,7 @@ pub struct ClientCore {
     encryption: Option<Box<Encryption>>,
     /// `None` in a client that keeps no timeline.
     timeline: Option<Box<Timeline>>,
-    doubt_signs: DoubtSigns,
+    encryption_watch: EncryptionWatch,
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
     window: usize,
@@ -123,7 +123,7 @@ impl ClientCore {
             outputs,
             encryption: None,
             timeline: None,
-            doubt_signs: DoubtSigns::default(),
+            encryption_watch: EncryptionWatch::default(),
         }
     }
 

@@ -18,6 +18,10 @@ use crate::{
 
 /// Work for the driver. The driver has to carry out the outputs in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "most values are events, and a box would cost each an allocation"
+)]
 pub enum Output {
     /// Wait until `at`, get a new login token, and open a connection. Then call [`crate::ClientCore::connected`], or
     /// [`crate::ClientCore::disconnected`] if that failed. This cancels an earlier `Connect` that has not finished.

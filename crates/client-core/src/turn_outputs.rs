@@ -10,6 +10,10 @@ use crate::{ClientEvent, MessageNumber, Output, StoreOperation, StoreToken};
 
 /// A step that has to wait until earlier changes are stored in the database.
 #[derive(Debug)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "most values are events, and a box would cost each an allocation"
+)]
 pub(crate) enum AfterStored {
     Event(ClientEvent),
     /// A lost message is durable, and has its body if the database has kept that. Report it.

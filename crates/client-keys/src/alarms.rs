@@ -22,7 +22,7 @@ const STORED: Stored = Stored::new(132, "stored alarm");
 /// The alarms that the application has not recorded.
 #[derive(Debug, Default)]
 pub(super) struct KeptAlarms {
-    is_on: bool,
+    pub(super) is_on: bool,
     /// Later alarms have greater numbers.
     alarms: BTreeMap<u64, Alarm>,
 }
@@ -44,11 +44,8 @@ impl KeptAlarms {
         }
     }
 
-    /// Stores new alarms, if they are kept.
+    /// Stores new alarms.
     pub(super) fn keep_raised(&mut self, raised: Vec<Alarm>, outputs: &mut Outputs) {
-        if !self.is_on {
-            return;
-        }
         for alarm in raised {
             let number = self.alarms.last_key_value().map_or(0, |(last, _)| last + 1);
             outputs

@@ -9,7 +9,7 @@
 //! [`Keys`] follows two kinds of signed logs, which the server keeps but cannot forge. A user's *device list* says which devices
 //! are theirs (`users/`). A conversation's *key log* says who is admitted, and carries its MLS group (`conversations/`).
 //!
-//! Nothing here waits. Work that lacks something, such as Bob's device list, adds a request and *halts*. An answer only records
+//! No call blocks. Work that lacks something, such as Bob's device list, adds a request and *halts*. An answer only records
 //! a fact and makes its conversation due. The next [`Keys::step`] then begins again from the top, and gets further. So there is
 //! no half-done operation to resume after a crash or a reconnect.
 //!
@@ -22,6 +22,21 @@
 //!
 //! A request that writes leaves only when all that was stored before it is durable. So the server never has a public key whose
 //! secret a crash could lose.
+//!
+//! At Bob's device, [`Keys::hold_arrival`] takes each inbox entry, and [`Keys::next_arrival`] gives it back decrypted. While the
+//! first entry lacks a key event, those behind it are held, too, so that the order stays. If its keys do not come in time, it
+//! passes undecrypted, and [`EncryptionEvent::Decrypted`] follows when they do.
+//!
+//! # A turn
+//!
+//! A *turn* is the work after an input, whose changes are one transaction: see `iris-client-base`. In each, the caller keeps this
+//! order, as `core/key_steps.rs` of `iris-client-core` shows:
+//!
+//! 1. [`Keys::begin_queries`], [`Keys::advance_users`] and [`Keys::begin_steps`].
+//! 2. [`Keys::next_arrival`] and [`Keys::decrypt_page`], for all that is held.
+//! 3. For each conversation of [`Keys::next_due`]: [`Keys::step`], [`Keys::end_log_check`], [`Keys::conclude`] and
+//!    [`Keys::end_waiting_queries`]. If a step has progressed, the caller goes back to 2.
+//! 4. [`Keys::end_steps`] and [`Keys::send_due`].
 //!
 //! # Example
 //!

@@ -82,7 +82,13 @@ impl Keys {
         self.alarms.turn_on(outputs);
     }
 
-    /// Stores the alarms that wait for the next transaction, if they are kept.
+    /// Returns `true` after [`Self::keep_alarms`].
+    #[must_use]
+    pub const fn keeps_alarms(&self) -> bool {
+        self.alarms.is_on
+    }
+
+    /// Stores the alarms that wait for the next transaction.
     pub fn store_alarms(&mut self, raised: Vec<Alarm>, outputs: &mut Outputs) {
         self.alarms.keep_raised(raised, outputs);
     }

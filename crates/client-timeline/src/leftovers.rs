@@ -1,4 +1,4 @@
-//! Finds the *leftovers* of this user's deletions, and has the server remove them.
+//! Finds the *leftovers* of this user's deletions, which the caller then has the server remove.
 //!
 //! A deletion names the places of a message and its edits. It misses an edit that has crossed it, and whatever an author
 //! repeats in a new place after a restore. So each device of the deleting user that meets such a body sends a further deletion.

@@ -45,11 +45,13 @@
 //! let edit = Content::Edit { target, version: 1, text: "Tea at four".to_owned() };
 //!
 //! let mut outputs = MemoryOutputs::default();
+//! // The database is new, so its base and its cursor are zero.
 //! let mut timeline = Timeline::new(Offset::ZERO, Offset::ZERO, 1, nfkd);
 //! timeline.message_arrived(message(2, Body::new(BodyKind::CONTENT, edit.to_bytes().into())?), &mut outputs);
 //! timeline.message_arrived(text, &mut outputs);
 //! timeline.ask(QueryNumber(1), TimelineQuery::Page { with, at: Anchor::Latest, limit: 10 });
 //!
+//! // Each round is a turn, after which the database answers the reads of that turn.
 //! let page = loop {
 //!     let answers = timeline.run(&me, &ServerClock::default(), now, SyncState::default(), &mut outputs);
 //!     if let Some(TimelineNotice::Page { page, .. }) = answers.into_iter().next() {
@@ -71,9 +73,9 @@
 //! - `api.rs`, `item.rs`: queries, notices and items.
 //! - `arrivals.rs`, `turn.rs`: the methods of [`Timeline`] that its caller uses. `jobs.rs`: the order of the work.
 //! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
-//! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `leftovers.rs`: its changes.
+//! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `former.rs`, `leftovers.rs`: its changes.
 //! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`, `current.rs`: its readers.
-//! - `demand.rs`, `fetcher.rs`, `fetch.rs`: history from the server.
+//! - `demand.rs`, `fetcher.rs`, `fetch.rs`, `withheld.rs`: history from the server.
 
 #![forbid(unsafe_code)]
 

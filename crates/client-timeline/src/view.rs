@@ -97,6 +97,7 @@ impl<'a> View<'a> {
     }
 
     /// Returns the item of a message, `None` if the device has none or it has expired.
+    #[deny(clippy::wildcard_enum_match_arm, reason = "a new kind of reference needs an arm")]
     pub(super) fn find(&mut self, transaction: &mut Transaction<'_>, reference: &Reference) -> Option<Line> {
         let is_it =
             |unsent: &&&Unsent| names(reference, self.me, unsent.message.id, Some(unsent.message.number));
@@ -199,6 +200,7 @@ impl<'a> View<'a> {
 }
 
 /// Returns `true` if a reference names the message with this author, id and outbox number.
+#[deny(clippy::wildcard_enum_match_arm, reason = "a new kind of reference needs an arm")]
 fn names(
     reference: &Reference,
     author: &UserId,

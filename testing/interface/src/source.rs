@@ -110,9 +110,15 @@ pub(crate) fn errors(source: &Path) -> Result<Facts> {
             facts.insert(format!("api {}: {status}", name.trim_end_matches(['"', ')', ','])));
         }
     }
-    for line in code(&read_if_present(&source.join("crates/client-json/src/encryption/codec.rs"))?) {
-        let name = string_after(line, " => \"").filter(|_| line.starts_with("EncryptionFailure::"));
-        facts.extend(name.map(|name| format!("chat {name}")));
+    // The second is the place of these names in releases up to 0.3.
+    for (file, prefix) in [
+        ("crates/client-keys/src/api/event.rs", "Self::"),
+        ("crates/client-json/src/encryption/codec.rs", "EncryptionFailure::"),
+    ] {
+        for line in code(&read_if_present(&source.join(file))?) {
+            let name = string_after(line, " => \"").filter(|_| line.starts_with(prefix));
+            facts.extend(name.map(|name| format!("chat {name}")));
+        }
     }
     Ok(facts)
 }

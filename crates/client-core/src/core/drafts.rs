@@ -184,6 +184,7 @@ impl ClientCore {
     }
 
     /// Returns the message that a reference in the message `draft` names, `None` if that was never committed.
+    #[deny(clippy::wildcard_enum_match_arm, reason = "a new kind of reference needs an arm")]
     fn resolve(
         &self,
         reference: &Reference,

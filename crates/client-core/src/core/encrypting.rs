@@ -62,7 +62,7 @@ impl ClientCore {
     /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
     pub(super) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
         let keys = self.encryption.as_mut().map(|encryption| &mut encryption.keys);
-        self.outbox.release_keys(unsent, outcome, keys, &self.config.user, &mut self.outputs)
+        self.outbox.finish_encryption(unsent, outcome, keys, &self.config.user, &mut self.outputs)
     }
 
     fn encrypt(&mut self, unsent: &UnsentMessage, now: Now) {

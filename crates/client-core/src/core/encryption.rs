@@ -173,14 +173,14 @@ impl ClientCore {
             return Err(QueryError::TooMany);
         }
         let number = self.queries.number();
-        self.doubt_signs.query_asked(number, &query);
+        self.encryption_watch.query_asked(number, &query);
         keys.ask(number, query);
         Ok(number)
     }
 
     /// Stores the new alarms, if the application has asked for that. It comes before each store of a turn.
     pub(super) fn keep_alarms(&mut self) {
-        if let Some(encryption) = &mut self.encryption {
+        if let Some(encryption) = self.encryption.as_mut().filter(|it| it.keys.keeps_alarms()) {
             let raised = self.outputs.steps().iter().filter_map(alarm_of).cloned().collect();
             encryption.keys.store_alarms(raised, &mut self.outputs);
         }

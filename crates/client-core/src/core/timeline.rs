@@ -70,7 +70,7 @@ impl ClientCore {
     /// Goes on with the jobs whose reads are answered. A turn begins with this.
     pub(super) fn pump_timeline(&mut self, now: Now) {
         let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
-        self.doubt_signs.begin_turn();
+        self.encryption_watch.begin_turn();
         timeline.begin_turn();
         self.run_timeline_jobs(now);
     }

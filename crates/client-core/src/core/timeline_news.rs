@@ -8,16 +8,16 @@ use crate::{
     ClientCore, ClientEvent, EncryptionEvent, EncryptionQuery, MessageName, Now, Output, QueryNumber,
 };
 
-/// The state with which the client finds the events of the keys that change which messages are doubtful or readable.
+/// A watch on a turn's events about encryption, because some of them change which messages are doubtful or readable.
 #[derive(Debug, Default)]
-pub(super) struct DoubtSigns {
+pub(super) struct EncryptionWatch {
     /// The query that accepts a contact's new identity.
     accepting: Option<QueryNumber>,
     /// Number of this turn's outputs that were searched.
     seen_outputs: usize,
 }
 
-impl DoubtSigns {
+impl EncryptionWatch {
     pub(super) const fn begin_turn(&mut self) {
         self.seen_outputs = 0;
     }
@@ -106,9 +106,9 @@ impl ClientCore {
         {
             self.outputs.then(AfterStored::Event(ClientEvent::Timeline(notice)));
         }
-        let has_new_status = self.doubt_signs.has_new_status(&self.outputs.ready);
+        let has_new_status = self.encryption_watch.has_new_status(&self.outputs.ready);
         // The doubt is stored with its cause, because the event does not come again after a kill.
-        if self.outputs.steps().iter().any(|step| self.doubt_signs.changes_doubt(step)) {
+        if self.outputs.steps().iter().any(|step| self.encryption_watch.changes_doubt(step)) {
             timeline.doubts_changed(&mut self.outputs);
         }
         if has_new_status {

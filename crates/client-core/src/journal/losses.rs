@@ -217,7 +217,13 @@ impl Work<'_> {
         let outcome = Outcome::Failed(ErrorCode::NotAccepted.into());
         match self.outbox.settle(number, outcome, self.outputs) {
             Some(unsent) => {
-                self.outbox.release_keys(&unsent, outcome, self.keys.as_deref_mut(), self.me, self.outputs);
+                self.outbox.finish_encryption(
+                    &unsent,
+                    outcome,
+                    self.keys.as_deref_mut(),
+                    self.me,
+                    self.outputs,
+                );
                 self.repeat_ended(&unsent.to);
             }
             None => self.drop_ciphertext(number),

@@ -19,7 +19,7 @@ pub(crate) struct Turn<'a> {
 impl Outbox {
     /// Tells the keys that a message has left the outbox, and lets those behind it go on. Returns the body for the local
     /// database if the message was encrypted.
-    pub(crate) fn release_keys(
+    pub(crate) fn finish_encryption(
         &mut self,
         unsent: &UnsentMessage,
         outcome: Outcome,

@@ -172,6 +172,9 @@ impl Keys {
         entering: &mut dyn FnMut(ConversationId, &mut Outputs),
         turn: &mut Turn<'_>,
     ) -> Option<Arrival> {
+        if !self.holds_arrivals() {
+            return None;
+        }
         let mut held = std::mem::take(&mut self.conversations.inbox);
         held.deadline = None;
         let (arrival, patience) = held.arrivals.front_mut()?;

@@ -87,6 +87,7 @@ impl Change {
 
 /// Request to change a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ChangeGroup {
     pub id: MessageId,
     pub group: ConversationId,

@@ -16,9 +16,12 @@ use iris_types::{
 };
 
 pub use self::answer::{Answer, AnswerKind, Attached, ConversationPage, HistoryPage, InboxPage, Sent};
-use self::keys::KeyRequest;
+// Programs have reached these only as fields. The listing of the interface sees their methods only if they are exported.
+#[doc(hidden)]
+pub use self::keys::{KeyAnswer, KeyAnswerKind, KeyRequest, KeySubject};
 pub use self::session::{ConnectionId, Login, Registration, TokenInfo};
-use super::groups::ChangeGroup;
+#[doc(hidden)]
+pub use super::groups::ChangeGroup;
 use crate::mirror::mirror;
 
 mirror! {

@@ -378,7 +378,7 @@ fn webhook_is_added_and_posts_from_a_cell_that_is_not_the_home_of_its_group() {
     let add = hooks::addition(regions.id(), group, "CI");
     assert_eq!(hooks::listed(regions.ask(&bert, add)), "CI");
     let list = Request::ListHooks { group };
-    assert_eq!(hooks::listed(regions.ask(&bert, list.into())), "CI");
+    assert_eq!(hooks::listed(regions.ask(&bert, list)), "CI");
     let answers = [(1, "CI"), (1, "wrong"), (0, "CI")].map(|(cell, secret)| {
         let command = hooks::command_of(hooks::post_of(regions.id(), group, secret, &format!("at {cell}")));
         regions.cells[cell].tell(1, Input::Admin { id: AdminId(1), command });

@@ -47,9 +47,11 @@ impl Crates {
 
     /// Returns the reference to the same item within the crate that defines it. Returns `None` if that crate is not one
     /// of these.
-    pub(super) fn definition(&self, reference: Reference<'_>) -> Result<Option<Reference<'_>>> {
-        let summary = self.documentation(reference.within)?.paths.get(&reference.id);
-        let summary = summary.with_context(|| format!("{reference:?} has no path"))?;
+    pub(super) fn definition<'a>(&'a self, reference: Reference<'a>) -> Result<Option<Reference<'a>>> {
+        let Some(summary) = self.documentation(reference.within)?.paths.get(&reference.id) else {
+            // A private module has no path, but is documented if `pub use module::*` exports its items.
+            return self.item(reference).map(|_| Some(reference));
+        };
         let Some((within, home)) = summary.path.first().and_then(|name| self.0.get_key_value(name)) else {
             return Ok(None);
         };

@@ -15,6 +15,7 @@ pub struct KeyRequest(inner::Request);
 
 /// The conversation or user that a [`KeyRequest`] is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum KeySubject<'a> {
     Conversation(&'a Target),
     Group(ConversationId),
