@@ -14,7 +14,6 @@ use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, sleep_until};
 
 use self::commands::HeldCommand;
-pub use self::commands::ask_hooks;
 use crate::error::Result;
 use crate::files::Lookups;
 use crate::history::Histories;

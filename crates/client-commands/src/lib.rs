@@ -20,6 +20,6 @@ mod writer;
 
 pub use error::{CLIENT_PANICKED, Error};
 pub use input::Input;
-pub use interpreter::{Ended, QUIT_TIME_LIMIT, ask_hooks, is_progress, run};
+pub use interpreter::{Ended, QUIT_TIME_LIMIT, is_progress, run};
 pub use output::{Confirmation, Output};
 pub use tally::Tally;

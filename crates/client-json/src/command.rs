@@ -1,11 +1,9 @@
 //! Commands of an application: one JSON object for each.
 
 use iris_client_core::{
-    Anchor, ContentError, EncryptionQuery, MessageNumber, Query, RecoveryKey, Reference,
-    replace_lone_surrogates,
+    Anchor, ContentError, MessageNumber, Query, RecoveryKey, Reference, replace_lone_surrogates,
 };
 use iris_types::message::{Body, InvalidBody, MessageId};
-use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, HookName, Seq, Target, UserId};
 use serde_json::{Map, Value};
 
@@ -210,25 +208,6 @@ pub enum BadCommand {
     NotLost,
     #[error("ref: at most {0} bytes as JSON, for it is kept with the message")]
     Reference(usize),
-}
-
-impl About {
-    /// Returns the query that carries out the command. `None` for a typing notice, which has no answer.
-    #[must_use]
-    pub fn query(self, target: Target) -> Option<Query> {
-        Some(match self {
-            Self::Read(up_to) => Query::Request(Request::MarkRead(MarkRead { target, up_to })),
-            Self::Receipts(seq) => Query::Receipts { target, seq },
-            Self::Flag { mask, values } => {
-                Query::Request(Request::SetFlags(SetFlags { target, mask, values }))
-            }
-            Self::Encryption => EncryptionQuery::Conversation { with: target }.into(),
-            Self::AllowPlain(is_allowed) => {
-                EncryptionQuery::AllowPlainText { with: target, is_allowed }.into()
-            }
-            Self::Typing(_) => return None,
-        })
-    }
 }
 
 impl Line {

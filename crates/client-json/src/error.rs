@@ -6,7 +6,7 @@ use iris_types::hook::HookRefusal;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
-use crate::{BadCommand, ErrorEvent};
+use crate::{BadCommand, CommandError, ErrorEvent};
 
 impl From<Refusal> for ErrorEvent {
     fn from(refusal: Refusal) -> Self {
@@ -43,6 +43,17 @@ impl From<BadCommand> for ErrorEvent {
             BadCommand::Body(_) => event,
             BadCommand::Content(error) => error.into(),
             bad => Self { code: 0, name: "bad_command".to_owned(), reason: Some(bad.to_string()), ..event },
+        }
+    }
+}
+
+impl From<CommandError> for ErrorEvent {
+    fn from(error: CommandError) -> Self {
+        match error {
+            CommandError::BadCommand(bad) => bad.into(),
+            CommandError::UnknownConversation => ErrorCode::UnknownConversation.into(),
+            CommandError::Send(error) => error.into(),
+            CommandError::Query(error) => error.into(),
         }
     }
 }

@@ -1,14 +1,15 @@
 //! JSON form of the commands and events of a client. `iris chat --json` uses it, and so does the TypeScript SDK with
 //! its WebAssembly module. `docs/reference/chat-json.md` describes it.
 //!
-//! Pure: this crate only converts. A text becomes a [`Command`] in the types of `iris-client-core`, which the caller
-//! carries out. [`EventCodec`] converts events of the client core into JSON [`Event`]s. Those that a local database
-//! stores can be converted back.
+//! Pure: this crate has no socket, clock or randomness. A text becomes a [`Command`] in the types of `iris-client-core`,
+//! which [`dispatch()`] carries out on the core. [`EventCodec`] converts events of the client core into JSON [`Event`]s.
+//! Those that a local database stores can be converted back.
 
 #![forbid(unsafe_code)]
 
 mod codec;
 mod command;
+mod dispatch;
 mod encryption;
 mod error;
 mod event;
@@ -23,6 +24,7 @@ mod values;
 
 pub use codec::EventCodec;
 pub use command::{About, BadCommand, Command, HookCommand, Line, NAMES, Place};
+pub use dispatch::{CommandError, Dispatched, dispatch};
 pub use encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
     Status, TrustFields,

@@ -1,14 +1,11 @@
-//! Carries out commands of a web application. They are those of `iris chat --json`, and `iris-client-json` parses them.
+//! Takes the commands of a web application. `iris-client-json` parses and carries out all that `iris chat --json` has too.
 
-use iris_client_core::{
-    ClientCore, HookQuery, NewMessage, Now, Query, QueryError, QueryNumber, SendError, TimelineQuery,
-};
+use iris_client_core::{ClientCore, HookQuery, Now, QueryNumber};
 use iris_client_json::{
-    About, BadCommand, Command, ErrorEvent, HookCommand, Line, NAMES, Place, With, reference_bytes,
+    BadCommand, Command, CommandError, Dispatched, HookCommand, Line, NAMES, With, dispatch,
 };
 use iris_types::hook::HookSecret;
-use iris_types::request::Request;
-use iris_types::{ErrorCode, FileId, PresenceTarget, Target};
+use iris_types::{FileId, Target};
 use serde::Deserialize;
 
 /// Names of the commands that only `iris chat --json` has, and that a web application cannot use. It gets the losses
@@ -33,32 +30,6 @@ enum SdkCommand {
     },
 }
 
-/// Reason why a command was refused. Such a command has changed nothing.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum CommandError {
-    #[error("{0}")]
-    BadCommand(#[from] BadCommand),
-    /// The command names a conversation by an id that this device has never seen, so its target is unknown. The
-    /// application has to read the conversation list first.
-    #[error("unknown conversation")]
-    UnknownConversation,
-    #[error("{0}")]
-    Send(#[from] SendError),
-    #[error("{0}")]
-    Query(#[from] QueryError),
-}
-
-impl From<CommandError> for ErrorEvent {
-    fn from(error: CommandError) -> Self {
-        match error {
-            CommandError::BadCommand(bad) => bad.into(),
-            CommandError::UnknownConversation => ErrorCode::UnknownConversation.into(),
-            CommandError::Send(error) => error.into(),
-            CommandError::Query(error) => error.into(),
-        }
-    }
-}
-
 /// Returns the names of all commands that a web application can use.
 pub fn commands() -> impl Iterator<Item = &'static str> {
     NAMES.into_iter().filter(|name| !OF_LINES.contains(name))
@@ -71,76 +42,14 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
         return command.run(core);
     }
     let Line { command, reference } = Line::parse(text);
-    match command? {
-        Command::Send { to, body, id, durability } => {
-            let reference = reference.as_ref().map(reference_bytes);
-            Ok(core.send(NewMessage { to, body, id, reference, durability }, now)?.0)
-        }
-        Command::Compose { place, body } => {
-            let mut message = NewMessage::new(target_of(place, core)?, body);
-            message.reference = reference.as_ref().map(reference_bytes);
-            Ok(core.send(message, now)?.0)
-        }
-        Command::Timeline { place, at, limit } => {
-            let with = target_of(place, core)?;
-            Ok(core.ask_timeline(TimelineQuery::Page { with, at, limit })?.0)
-        }
-        Command::Search { place, text, limit } => {
-            let with = place.map(|place| target_of(place, core)).transpose()?;
-            Ok(core.ask_timeline(TimelineQuery::Search { text, with, limit })?.0)
-        }
-        Command::Chats => Ok(core.ask_timeline(TimelineQuery::Chats)?.0),
-        Command::FetchHistory(place) => {
-            let with = target_of(place, core)?;
-            Ok(core.ask_timeline(TimelineQuery::Fetch { with })?.0)
-        }
-        Command::Hooks(group, HookCommand::List) => Ok(core.ask_hooks(group, HookQuery::List)?.0),
-        Command::Hooks(group, HookCommand::Remove(name)) => {
-            Ok(core.ask_hooks(group, HookQuery::Remove(name))?.0)
-        }
-        Command::Ask(query) => Ok(core.ask(query)?.0),
-        Command::InstallRecoveryKey { key, current } => Ok(core.install_recovery_key(key, current)?.0),
-        Command::About(place, about) => {
-            let target = target_of(place, core)?;
-            if let About::Typing(on) = about {
-                core.typing(&target, on, now);
-            }
-            match about.query(target) {
-                Some(query) => Ok(core.ask(query)?.0),
-                None => Ok(0),
-            }
-        }
-        Command::Strict(Some(is_on)) => Ok(core.set_strict(is_on)?.0),
-        Command::Strict(None) => Ok(core.ask_strict()?.0),
-        Command::Presence { users, group, watch } => {
-            let items = users.into_iter().map(|user| PresenceTarget { user, group }).collect();
-            let request = if watch { Request::Watch(items) } else { Request::ReadPresence(items) };
-            Ok(core.ask(Query::Request(request))?.0)
-        }
-        Command::SendAgain(lost) => {
-            let number = core.send_again(lost, reference.as_ref().map(reference_bytes), now)?;
-            Ok(number.map_or(0, |number| number.0))
-        }
-        Command::DiscardLost(lost) => {
-            core.discard_lost(lost);
-            Ok(0)
-        }
-        Command::SendFile { .. } => {
+    match dispatch(command?, reference.as_ref(), core, now)? {
+        Dispatched::Message(number) => Ok(number.0),
+        Dispatched::Query(number) => Ok(number.0),
+        Dispatched::Done | Dispatched::NotLost => Ok(0),
+        Dispatched::ForDriver(command) if matches!(*command, Command::SendFile { .. }) => {
             Err(BadCommand::Fields("file: send it with files.upload".to_owned()).into())
         }
-        Command::Losses
-        | Command::Hooks(_, HookCommand::Add(_))
-        | Command::Download { .. }
-        | Command::Cancel(_)
-        | Command::Handled(_)
-        | Command::Quit => Err(BadCommand::NotOneCommand.into()),
-    }
-}
-
-fn target_of(place: Place, core: &ClientCore) -> Result<Target, CommandError> {
-    match place {
-        Place::Target(target) => Ok(target),
-        Place::Conversation(id) => core.target(id).ok_or(CommandError::UnknownConversation),
+        Dispatched::ForDriver(_) | Dispatched::Losses(_) => Err(BadCommand::NotOneCommand.into()),
     }
 }
 

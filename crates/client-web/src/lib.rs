@@ -42,7 +42,7 @@ mod unicode;
 #[cfg(feature = "vectors")]
 mod vectors;
 
-pub use command::{CommandError, commands};
+pub use command::commands;
 pub use machine::{DamagedTable, InvalidJson, Machine, StartError};
 pub use options::{Encryption, InvalidOptions};
 pub use output::{AnswerJson, MarkJson, OutputJson};

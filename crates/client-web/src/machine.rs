@@ -2,10 +2,10 @@
 
 use bytes::Bytes;
 use iris_client_core::{ClientCore, Config, Now, Output, Recognised, StoreToken};
-use iris_client_json::{EventCodec, InvalidRow, stored_message};
+use iris_client_json::{CommandError, EventCodec, InvalidRow, stored_message};
 use iris_types::{DeviceId, InvalidName, Monotonic, Offset, Timestamp, UserId};
 
-use crate::command::{self, CommandError};
+use crate::command;
 use crate::options::{Encryption, InvalidOptions};
 use crate::output::{MarkJson, OutputJson};
 use crate::rows::{RestoredRows, UndeliveredRow};

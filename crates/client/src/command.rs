@@ -102,6 +102,11 @@ pub(crate) enum Command {
         lost: MessageNumber,
         reply: oneshot::Sender<bool>,
     },
+    #[cfg(feature = "internal")]
+    WithCore {
+        call: crate::internal::CoreCall,
+        reply: oneshot::Sender<Option<Accepted>>,
+    },
     Close {
         deadline: Duration,
         reply: oneshot::Sender<Closed>,

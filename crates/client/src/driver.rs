@@ -279,6 +279,11 @@ impl Driver {
             Some(Command::DiscardLost { lost, reply }) => {
                 let _ = reply.send(self.core.discard_lost(lost));
             }
+            #[cfg(feature = "internal")]
+            Some(Command::WithCore { call, reply }) => {
+                let message = call.run(&mut self.core, self.clock.now());
+                drop(reply.send(message.map(|number| self.await_store(number))));
+            }
             Some(Command::Close { deadline, reply }) => self.close(deadline, Some(reply)),
             // The application has dropped all handles of the client, so no further call can follow.
             None => self.close(Duration::ZERO, None),

@@ -3,11 +3,19 @@
 //!
 //! It needs the feature `internal`, and is no part of the SDK's promise: any release may change it.
 
-use iris_client_core::{ClientEvent, Query, QueryNumber};
+use std::fmt;
+
+use iris_client_core::{ClientCore, ClientEvent, MessageNumber, Now, Query, QueryNumber};
+use tokio::sync::oneshot;
 
 use crate::command::Command;
 pub use crate::stream::Report;
 use crate::{Client, ClientError, Events};
+
+/// A function that the driver runs on the client core. It returns the message that it has added to the outbox, if any.
+pub(crate) struct CoreCall(Box<CoreFunction>);
+
+type CoreFunction = dyn FnOnce(&mut ClientCore, Now) -> Option<MessageNumber> + Send;
 
 impl Events {
     /// Returns the next event like [`Self::recv`], as the client core or the driver has reported it.
@@ -24,6 +32,30 @@ impl Events {
 }
 
 impl Client {
+    /// Runs `call` on the client core, on the driver's task, and returns its result. If `message_of` finds the number of a new
+    /// message in that result, waits until the message is stored, like [`Self::send`].
+    ///
+    /// # Errors
+    /// [`ClientError::Closed`] if the client has stopped.
+    pub async fn with_core<T: Send + 'static>(
+        &self,
+        call: impl FnOnce(&mut ClientCore, Now) -> T + Send + 'static,
+        message_of: fn(&T) -> Option<MessageNumber>,
+    ) -> Result<T, ClientError> {
+        let (sender, result) = oneshot::channel();
+        let call = CoreCall(Box::new(move |core, now| {
+            let result = call(core, now);
+            let message = message_of(&result);
+            // The caller may have stopped waiting.
+            drop(sender.send(result));
+            message
+        }));
+        if let Some(stored) = self.call(|reply| Command::WithCore { call, reply }).await? {
+            stored.await.map_err(|_| ClientError::Closed)??;
+        }
+        result.await.map_err(|_| ClientError::Closed)
+    }
+
     /// Starts a query of the client core like [`Self::ask`].
     ///
     /// # Errors
@@ -38,5 +70,17 @@ impl Client {
     /// [`ClientError::Closed`] if the client has stopped.
     pub async fn core_losses(&self) -> Result<Vec<ClientEvent>, ClientError> {
         self.call(|reply| Command::Losses { reply }).await
+    }
+}
+
+impl CoreCall {
+    pub(crate) fn run(self, core: &mut ClientCore, now: Now) -> Option<MessageNumber> {
+        (self.0)(core, now)
+    }
+}
+
+impl fmt::Debug for CoreCall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("CoreCall")
     }
 }

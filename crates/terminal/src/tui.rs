@@ -27,6 +27,7 @@ use iris_client::internal::Report;
 use iris_client::{Client, ClientError, Events, MetadataFallback, NewFile, NewMessage, TimelineQuery};
 use iris_client_commands::{CLIENT_PANICKED, Ended, Tally};
 use iris_client_core::ClientEvent;
+use iris_client_json::HookCommand;
 use iris_server_files::wall;
 use iris_stdio::print_line;
 use iris_types::Refusal;
@@ -261,7 +262,11 @@ impl Screen {
                     self.taken(asked)?;
                 }
                 Effect::Hooks(group, command) => {
-                    let asked = iris_client_commands::ask_hooks(&self.client, group, command).await;
+                    let asked = match command {
+                        HookCommand::List => self.client.webhooks(group).await,
+                        HookCommand::Add(name) => self.client.add_webhook(group, name).await,
+                        HookCommand::Remove(name) => self.client.remove_webhook(group, name).await,
+                    };
                     if let Some(number) = self.taken(asked)? {
                         self.app.asked(Purpose::Hooks, number);
                     }

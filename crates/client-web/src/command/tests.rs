@@ -1,6 +1,7 @@
 #![allow(clippy::unwrap_used)]
 
 use iris_client_core::{Config, EncryptionConfig, Output, Restored, StoreOperation};
+use iris_client_json::ErrorEvent;
 use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 
 use bytes::Bytes;
