@@ -11,7 +11,8 @@ use iris_types::{
 };
 
 pub(crate) use self::parts::change_fields;
-use crate::event::{self, ErrorEvent, Event, SettingsFields, Taken};
+use crate::event::{self, Chat, ErrorEvent, Event, Load, SettingsFields, Taken};
+use crate::losses::LossEnded;
 use crate::values::{durability_name, reference_value, target_fields};
 
 /// Converts events of the client core into JSON events, for one device.
@@ -139,13 +140,13 @@ impl EventCodec {
                 self.cannot_read(with, users, *is_encrypted)
             }
             ClientEvent::Strict { is_on, .. } => Event::Strict { on: *is_on },
-            ClientEvent::Load { level, is_busy } => Event::Load { level: *level, busy: *is_busy },
+            ClientEvent::Load { level, is_busy } => Event::Load(Load { level: *level, busy: *is_busy }),
             ClientEvent::Hooks { group, result, secret, .. } => self.hooks(*group, result, secret.as_ref()),
             ClientEvent::Lost(lost) => Event::Lost(self.lost(lost)),
             ClientEvent::BroughtBack { group, user, at, is_encrypted } => {
-                Event::BroughtBack(self.brought_back(*group, user, *at, *is_encrypted))
+                Event::BroughtBack(Self::brought_back(*group, user, *at, *is_encrypted))
             }
-            ClientEvent::LossEnded { with } => Event::LossEnded(self.chat(with)),
+            ClientEvent::LossEnded { with } => Event::LossEnded(LossEnded(self.chat(with))),
             ClientEvent::Repeated { with, entry } => Event::Repeated(self.repeated(with, entry)),
             ClientEvent::FileTicket { result: Err(refusal), .. } => Event::Error((*refusal).into()),
             ClientEvent::Done { .. } | ClientEvent::GroupChanged { .. } => Event::Done {},
@@ -208,6 +209,10 @@ impl EventCodec {
                 Event::Error(ErrorEvent { id, to, group, reference, ..failure.into() })
             }
         }
+    }
+
+    pub(crate) fn chat(&self, target: &Target) -> Chat {
+        Chat::new(target, target.conversation(&self.user))
     }
 
     pub(crate) fn device_item(&self, item: &DeviceSummary) -> event::Device {

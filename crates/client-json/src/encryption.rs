@@ -2,11 +2,11 @@
 
 mod codec;
 mod event;
-mod fields;
+pub(crate) mod fields;
 
 pub use event::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
-    Status, TrustFields,
+    Status, Trust, TrustFields,
 };
 pub(crate) use fields::command;
 pub(crate) mod reach;

@@ -3,30 +3,35 @@
 //! Times are in milliseconds since 1970 by the server's clock. Fields without a value are left out, unless the document
 //! says that they are `null`.
 //!
-//! `typescript_tests.rs` generates `web/sdk/src/events.ts` from these types, their `ts` attributes and their comments.
-//! It skips the events about encryption, losses, timelines and webhooks, which the TypeScript SDK declares in files of their own.
+//! `typescript_tests.rs` generates the types of the TypeScript SDK from these types, their `ts` attributes and their comments.
+//! A new variant becomes a notice there.
 
 mod fields;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeysChanged, SendWaits, Status,
     TrustFields,
 };
-use crate::losses::{BroughtBack, Chat, Losses, Lost, Repeated};
+use crate::hooks::{Webhook, WebhookChange, WebhookNotice};
+use crate::losses::{BroughtBack, LossEnded, Losses, Lost, Repeated};
+use crate::timeline::Pointer;
+use crate::timeline::items::{
+    ChatSummary, Fetching, MessageChange, SearchBatch, TimelineChanged, TimelinePage,
+};
 
+pub(crate) use fields::is_false;
 pub use fields::{
-    ChangeFields, Content, Conversation, Device, ErrorEvent, FlagFields, Group, GroupReceipt, Last, Marks,
-    Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt, RosterItem, Sent,
-    SettingsFields, Summary, Taken,
+    ChangeFields, Chat, Content, Conversation, Device, ErrorEvent, FlagFields, Group, GroupReceipt, Last,
+    Load, Marks, Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt, RosterItem,
+    Sent, SettingsFields, Summary, Taken,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
 /// deserialised.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MachineEvent"))]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
     #[serde(skip_deserializing)]
@@ -49,8 +54,10 @@ pub enum Event {
     #[serde(skip_deserializing)]
     HistoryEnd {
         #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
         with: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
         group: Option<String>,
         count: u64,
         more: bool,
@@ -75,7 +82,7 @@ pub enum Event {
         by: Vec<Reader>,
     },
     /// Answer to the command `group_create`, with only the id of the new group, or to the command `group`, with
-    /// `details` as well.
+    /// its details as well.
     #[serde(skip_deserializing)]
     Group {
         group: String,
@@ -113,39 +120,42 @@ pub enum Event {
     #[serde(skip_deserializing)]
     Disconnected {},
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Encryption(Status),
+    Encryption {
+        #[serde(flatten)]
+        #[cfg_attr(test, ts(skip))]
+        status: Status,
+        /// Number of received messages that wait for their keys. Only in the answer to the command.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        undecrypted: Option<u64>,
+    },
+    /// A device has signed in as the user and asks for approval.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     ApprovalRequested {
         device: String,
     },
+    /// The user's device list has changed, or a device no longer asks for approval.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     DevicesChanged {
         added: Vec<String>,
         removed: Vec<String>,
     },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     DeviceKeys {
         items: Vec<DeviceKeys>,
     },
+    /// The server had only `left` one-time prekeys of this device. The client refills them by itself.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     PrekeysLow {
         left: u16,
     },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     RecoveryKey {
         key: String,
     },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Contact(Contact),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     ContactChanged {
         user: String,
         added: Vec<String>,
@@ -153,117 +163,122 @@ pub enum Event {
         #[serde(flatten)]
         trust: TrustFields,
     },
+    /// A contact has a new identity, and so a new safety number.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     IdentityChanged {
         user: String,
         blocks_sending: bool,
     },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Alarm(Alarm),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     SendWaits(SendWaits),
+    /// The messages of a conversation are encrypted from `seq` on, for good.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Encrypted {
-        conversation: String,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        with: Option<String>,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        group: Option<String>,
+        #[serde(flatten)]
+        chat: Chat,
         seq: u64,
     },
+    /// This device has first seen the members of a group in a list that `user` has signed, and takes that list on trust.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     MembersConfirmed {
         group: String,
         user: String,
     },
+    /// Comes when the list changes, and with each answer to `conversation_encryption` unless it is empty.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     KeysChanged(KeysChanged),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Strict {
         on: bool,
     },
+    /// A restore of the server has lost a message, and this device does not repeat it. It stays among the `losses`.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Lost(Lost),
+    /// A restore has undone a removal or a departure. It stays among the `losses`.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     BroughtBack(BroughtBack),
+    /// Something has left the `losses`.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    LossEnded(Chat),
+    LossEnded(LossEnded),
+    /// No `message` announces this message again. The device has it stored.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Repeated(Repeated),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Losses(Losses),
+    /// A message that was `waiting` or had `no_key` has its final content. It comes again after a restart until it is processed.
     #[serde(skip_deserializing)]
     Decrypted(Message),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     ConversationEncryption(ConversationEncryption),
+    /// This device is about to encrypt for users who cannot read that. Comes once for each start and set of users.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     CannotRead(CannotRead),
+    /// The overload level has changed.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Load {
-        level: u8,
-        busy: bool,
-    },
+    Load(Load),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Timeline(Value),
+    Timeline(TimelinePage),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Found {
-        hits: Vec<Value>,
-        more: bool,
-        since: Option<u64>,
-    },
+    Found(SearchBatch),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
     Chats {
-        items: Vec<Value>,
+        items: Vec<ChatSummary>,
+    },
+    /// Items of a timeline are new, changed or gone.
+    #[serde(skip_deserializing)]
+    TimelineChanged(TimelineChanged),
+    /// Any timeline may have changed.
+    #[serde(skip_deserializing)]
+    TimelineStale {},
+    /// A page of history was fetched.
+    #[serde(skip_deserializing)]
+    Fetching(Fetching),
+    #[serde(skip_deserializing)]
+    Edited {
+        #[serde(flatten)]
+        change: MessageChange,
+        #[cfg_attr(test, ts(type = "MessageReference"))]
+        message: Pointer,
+        text: String,
+    },
+    /// `emoji` are now all reactions of `from` to the message.
+    #[serde(skip_deserializing)]
+    Reaction {
+        #[serde(flatten)]
+        change: MessageChange,
+        #[cfg_attr(test, ts(type = "MessageReference"))]
+        message: Pointer,
+        emoji: Vec<String>,
     },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    TimelineChanged(Value),
+    Deleted {
+        #[serde(flatten)]
+        change: MessageChange,
+        #[cfg_attr(test, ts(type = "MessageReference"))]
+        message: Pointer,
+    },
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    TimelineStale {},
+    Timer {
+        #[serde(flatten)]
+        change: MessageChange,
+        seconds: Option<u32>,
+    },
+    /// A webhook has posted to a group. No `message` announces it, and only the timeline keeps it.
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Fetching(Value),
+    Notice(WebhookNotice),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Edited(Value),
+    WebhookAdded(WebhookChange),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Reaction(Value),
+    WebhookRemoved(WebhookChange),
     #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Deleted(Value),
-    #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Timer(Value),
-    #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Notice(Value),
-    #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    WebhookAdded(Value),
-    #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    WebhookRemoved(Value),
-    #[serde(skip_deserializing)]
-    #[cfg_attr(test, ts(skip))]
-    Webhooks(Value),
+    Webhooks {
+        group: String,
+        items: Vec<Webhook>,
+        /// The URL of a webhook that was just added.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        url: Option<String>,
+    },
 }

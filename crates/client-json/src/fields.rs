@@ -17,22 +17,26 @@ use crate::values::{
 };
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Send {
+pub(crate) struct Send {
     to: Option<String>,
     group: Option<String>,
     text: Option<String>,
     kind: Option<u8>,
     bytes: Option<String>,
     id: Option<String>,
+    #[cfg_attr(test, ts(optional, type = "Durability"))]
     durability: Option<String>,
     reply_to: Option<Pointer>,
+    #[cfg_attr(test, ts(as = "Option<crate::FileFields>"))]
     file: Option<Value>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct History {
+pub(crate) struct History {
     with: Option<String>,
     group: Option<String>,
     limit: NonZeroU64,
@@ -41,16 +45,18 @@ struct History {
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Conversations {
+pub(crate) struct Conversations {
     limit: Option<NonZeroU64>,
     after: Option<String>,
 }
 
 /// Fields of the JSON commands `read` and `receipts`: a message, named by its conversation and `seq`.
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Message {
+pub(crate) struct Message {
     conversation: Option<String>,
     with: Option<String>,
     group: Option<String>,
@@ -58,8 +64,9 @@ struct Message {
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Flag {
+pub(crate) struct Flag {
     conversation: Option<String>,
     with: Option<String>,
     group: Option<String>,
@@ -70,6 +77,7 @@ struct Flag {
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Switch {
     pub(crate) conversation: Option<String>,
@@ -79,23 +87,29 @@ pub(crate) struct Switch {
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct GroupCreate {
+pub(crate) struct GroupCreate {
     name: String,
     #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<String>"))]
     description: String,
     #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<Vec<String>>"))]
     members: Vec<String>,
+    #[cfg_attr(test, ts(optional, type = "Policy | Policy[]"))]
     policy: Option<Names>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Group {
+pub(crate) struct Group {
     group: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct GroupUser {
     pub(crate) group: String,
@@ -103,91 +117,108 @@ pub(crate) struct GroupUser {
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct GroupRename {
+pub(crate) struct GroupRename {
     group: String,
     name: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct GroupDescribe {
+pub(crate) struct GroupDescribe {
     group: String,
     description: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct GroupRole {
+pub(crate) struct GroupRole {
     group: String,
     user: String,
+    #[cfg_attr(test, ts(type = "Role"))]
     role: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct GroupPolicy {
+pub(crate) struct GroupPolicy {
     group: String,
+    #[cfg_attr(test, ts(type = "Policy | Policy[]"))]
     policy: Names,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Roster {
+pub(crate) struct Roster {
     group: String,
     limit: Option<NonZeroU64>,
     after: Option<String>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct User {
     pub(crate) user: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Presence {
+pub(crate) struct Presence {
     users: Vec<String>,
     group: Option<String>,
     #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<bool>"))]
     watch: bool,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Settings {
+pub(crate) struct Settings {
     read_receipts: Option<bool>,
+    #[cfg_attr(test, ts(optional, type = "'everybody' | 'contacts' | 'nobody'"))]
     last_seen: Option<String>,
     typing: Option<bool>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Rename {
+pub(crate) struct Rename {
     device: String,
     name: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OneDevice {
     pub(crate) device: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct OneLost {
+pub(crate) struct OneLost {
     outbox_number: u64,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Handled {
+pub(crate) struct Handled {
     number: u64,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Nothing {}
 

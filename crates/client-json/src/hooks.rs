@@ -2,10 +2,61 @@
 
 use iris_types::ConversationId;
 use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret};
-use serde_json::Value;
+use serde::Serialize;
 
-use crate::timeline::Object;
+use crate::event::is_false;
 use crate::{Event, EventCodec, Message};
+
+/// An incoming webhook of a group.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Webhook {
+    pub name: String,
+    pub added_by: String,
+    pub added_at: u64,
+}
+
+/// The fields that a notice has in common with a change of the webhooks.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+pub struct WebhookEntry {
+    pub id: String,
+    pub conversation: String,
+    pub seq: u64,
+    // Only groups have webhooks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "string"))]
+    pub group: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group_name: Option<String>,
+    /// The name of the webhook.
+    pub webhook: String,
+    pub sent_at: u64,
+    /// `true` in the answer to a history command, which the TypeScript SDK does not pass on.
+    #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(skip))]
+    pub history: bool,
+}
+
+/// A text that was posted to a webhook. It is not end-to-end encrypted, and the server could have made it up.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+pub struct WebhookNotice {
+    #[serde(flatten)]
+    pub entry: WebhookEntry,
+    pub text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires_at: Option<u64>,
+}
+
+/// The admin `by` has added or removed a webhook.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WebhookChange {
+    #[serde(flatten)]
+    pub entry: WebhookEntry,
+    pub by: String,
+}
 
 impl EventCodec {
     /// Returns the answer to a command about webhooks. `secret` is that of a new one.
@@ -19,41 +70,32 @@ impl EventCodec {
             Ok(hooks) => hooks,
             Err(refusal) => return Event::Error((*refusal).into()),
         };
-        let item = |hook: &Hook| -> Value {
-            Object::default()
-                .with("name", hook.name.as_str())
-                .with("added_by", hook.added_by.as_str())
-                .with("added_at", hook.added_at.0)
-                .into()
+        let item = |hook: &Hook| Webhook {
+            name: hook.name.as_str().to_owned(),
+            added_by: hook.added_by.to_string(),
+            added_at: hook.added_at.0,
         };
         let url = secret.map(|secret| self.server_url.clone() + &secret.path(group));
-        let fields = Object::default()
-            .with("group", group.to_string())
-            .with("items", hooks.iter().map(item).collect::<Value>())
-            .maybe("url", url);
-        Event::Webhooks(fields.into())
+        Event::Webhooks { group: group.to_string(), items: hooks.iter().map(item).collect(), url }
     }
 }
 
 /// Returns the event for a notice, or for a webhook that was added or removed. `message` has the fields of its entry.
 pub(crate) fn change_event(message: Message, change: &HookChange, expires_at: Option<u64>) -> Event {
-    let fields = with_change(Object::default(), change)
-        .with("id", message.id)
-        .with("conversation", message.conversation)
-        .with("seq", message.seq)
-        .maybe("group", message.group)
-        .maybe("group_name", message.group_name)
-        .with("sent_at", message.sent_at)
-        .flag("history", message.history);
+    let Message { id, conversation, seq, from, group, group_name, sent_at, history, .. } = message;
+    let webhook = change.hook().as_str().to_owned();
+    let entry = WebhookEntry { id, conversation, seq, group, group_name, webhook, sent_at, history };
     match change {
-        HookChange::Added(_) => Event::WebhookAdded(fields.with("by", message.from).into()),
-        HookChange::Removed(_) => Event::WebhookRemoved(fields.with("by", message.from).into()),
-        _ => Event::Notice(fields.maybe("expires_at", expires_at).into()),
+        HookChange::Added(_) => Event::WebhookAdded(WebhookChange { entry, by: from }),
+        HookChange::Removed(_) => Event::WebhookRemoved(WebhookChange { entry, by: from }),
+        _ => Event::Notice(WebhookNotice { entry, text: text_of(change), expires_at }),
     }
 }
 
-/// Adds the name of the webhook, and the text of a notice.
-pub(crate) fn with_change(fields: Object, change: &HookChange) -> Object {
-    let text = if let HookChange::Notice(_, text) = change { Some(text.as_str()) } else { None };
-    fields.with("webhook", change.hook().as_str()).maybe("text", text)
+/// Returns the text of a notice. Other changes have none.
+pub(crate) fn text_of(change: &HookChange) -> String {
+    match change {
+        HookChange::Notice(_, text) => text.clone(),
+        _ => String::new(),
+    }
 }

@@ -4,6 +4,8 @@
 //! Pure: this crate has no socket, clock or randomness. A text becomes a [`Command`] in the types of `iris-client-core`,
 //! which [`dispatch()`] carries out on the core. [`EventCodec`] converts events of the client core into JSON [`Event`]s.
 //! Those that a local database stores can be converted back.
+//!
+//! The TypeScript types of all this JSON are generated from the types here, by `typescript_tests.rs`.
 
 #![forbid(unsafe_code)]
 
@@ -18,6 +20,7 @@ mod fields;
 mod file;
 mod hooks;
 mod losses;
+pub mod machine;
 mod stored;
 mod timeline;
 mod values;
@@ -27,15 +30,15 @@ pub use command::{About, BadCommand, Command, HookCommand, Line, NAMES, Place};
 pub use dispatch::{CommandError, Dispatched, dispatch};
 pub use encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
-    Status, TrustFields,
+    Status, Trust, TrustFields,
 };
 pub use event::{
-    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt, RosterItem, Sent,
-    SettingsFields, Summary, Taken,
+    ChangeFields, Chat, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt,
+    Last, Load, Marks, Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt,
+    RosterItem, Sent, SettingsFields, Summary, Taken,
 };
 pub use file::FileFields;
-pub use losses::{BroughtBack, Chat, Losses, Lost, Repeated};
+pub use losses::{BroughtBack, LossEnded, Losses, Lost, Repeated};
 pub use stored::{
     InvalidRow, UnsentRow, With, known_target, settled_send, stored_message, undelivered_entry,
 };

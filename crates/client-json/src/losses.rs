@@ -4,39 +4,47 @@ use iris_client_core::{ClientEvent, LostMessage, sentences};
 use iris_types::{ConversationId, HistoryEntry, Target, Timestamp, UserId};
 use serde::Serialize;
 
-use crate::values::target_fields;
-use crate::{Content, Event, EventCodec};
+use crate::{Chat, Content, Event, EventCodec};
 
-/// The event `lost`: an acknowledged message that the server has lost, and that the device does not repeat.
+/// A message of this device that the server had acknowledged and has lost. Its recipients may have got it before.
+/// It has no content if the device no longer has the message, and cannot be sent again then.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Lost {
+    /// The number that the message had in the outbox.
     pub outbox_number: u64,
     pub id: String,
     #[serde(flatten)]
     pub chat: Chat,
     pub sent_at: u64,
-    /// Empty if the device no longer has the message.
     #[serde(flatten)]
     pub content: Content,
+    /// The reason why the device has not repeated it. Later releases may add names.
+    #[cfg_attr(test, ts(type = "'too_old' | 'readers_changed' | 'refused' | (string & {})"))]
     pub name: &'static str,
+    /// A sentence for the user.
     pub reason: String,
 }
 
-/// The event `brought_back`: a user whose removal or departure at the time `at` the server has lost.
+/// A user who had left a group or been removed, and whom the server lists again since it was restored.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BroughtBack {
-    #[serde(flatten)]
-    pub chat: Chat,
+    pub conversation: String,
+    pub group: String,
     pub user: String,
+    /// Time of the removal or departure.
     pub at: u64,
-    /// `true` if the user gets no keys from this device.
+    /// The user gets no keys from this device. Otherwise the group is in plain text, and the user reads it.
     pub encrypted: bool,
+    /// A sentence for the user.
     pub reason: String,
 }
 
-/// The event `repeated`: a message that the device has had before a restore is back in the history. It has no content,
-/// because the application has had that.
+/// A message that this device has had before a restore, and that is back in the history under a new `seq`. It has no
+/// content, because the application has had that.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Repeated {
     pub id: String,
     #[serde(flatten)]
@@ -45,18 +53,14 @@ pub struct Repeated {
     pub from: String,
 }
 
-/// The conversation of an event about a loss.
+/// The conversation in which a `lost` or a `brought_back` no longer applies.
 #[derive(Clone, PartialEq, Serialize)]
-pub struct Chat {
-    pub conversation: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub with: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub group: Option<String>,
-}
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LossEnded(#[cfg_attr(test, ts(inline))] pub Chat);
 
-/// The event `losses`: all `lost` and `brought_back` that still apply.
+/// The losses that still apply, the oldest first.
 #[derive(Clone, Default, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Losses {
     pub lost: Vec<Lost>,
     pub brought_back: Vec<BroughtBack>,
@@ -90,14 +94,14 @@ impl EventCodec {
     }
 
     pub(crate) fn brought_back(
-        &self,
         group: ConversationId,
         user: &UserId,
         at: Timestamp,
         is_encrypted: bool,
     ) -> BroughtBack {
         BroughtBack {
-            chat: self.chat(&group.into()),
+            conversation: group.to_string(),
+            group: group.to_string(),
             user: user.to_string(),
             at: at.0,
             encrypted: is_encrypted,
@@ -112,10 +116,5 @@ impl EventCodec {
             seq: entry.seq.0,
             from: entry.from.to_string(),
         }
-    }
-
-    pub(crate) fn chat(&self, target: &Target) -> Chat {
-        let (with, group) = target_fields(target);
-        Chat { conversation: target.conversation(&self.user).to_string(), with, group }
     }
 }

@@ -40,6 +40,7 @@ pub enum With {
 
 /// A message in the outbox, with the fields of the command `send`.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields, rename = "Unsent"))]
 pub struct UnsentRow {
     pub number: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -48,21 +49,26 @@ pub struct UnsentRow {
     group: Option<String>,
     #[serde(flatten)]
     content: Content,
-    /// The body with its attributes, if it has any.
+    /// The body with its attributes, if it has any. Only the machine reads it.
     #[serde(skip_serializing_if = "Option::is_none")]
     raw: Option<String>,
     /// The command that has made a reply, a file or a change. Applications get it in place of the body.
     #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(as = "Option<crate::timeline::Given>"))]
     given: Option<Value>,
     /// Message id. `null` if the message was accepted offline and has not been sent yet.
+    #[cfg_attr(test, ts(optional = false))]
     id: Option<String>,
     id_given: bool,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "SendReference"))]
     reference: Option<Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "Durability"))]
     durability: Option<String>,
     /// `true` if the server has answered Queued. Left out otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(type = "true"))]
     queued: bool,
 }
 

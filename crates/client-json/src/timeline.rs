@@ -1,10 +1,11 @@
-//! Commands and events about the timeline, changes of messages, and files. `web/sdk/src/items.ts` declares the same
-//! fields in TypeScript.
+//! Commands and events about the timeline, changes of messages, and files.
 
+mod codec;
 mod command;
-mod event;
-mod object;
+mod given;
+pub(crate) mod items;
 
 pub(crate) use command::{Pointer, command, with_content};
-pub(crate) use event::given;
-pub(crate) use object::Object;
+#[cfg(test)]
+pub(crate) use given::Given;
+pub(crate) use given::given;

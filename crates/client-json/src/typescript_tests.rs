@@ -1,264 +1,97 @@
-//! Generates `web/sdk/src/events.ts` from [`Event`], and tests that the committed file is current.
+//! Generates the types of the TypeScript SDK from the Rust types of this crate, and tests that the committed files are current.
 //!
-//! `ts-rs` provides the fields with their types and comments. This file groups them into the types that the TypeScript
-//! SDK has released, which say more than the Rust structs: for example, that a send has either `to` or `group`. Types
-//! whose names begin with `Old` add the fields of release 0.1.
+//! `ts-rs` provides the fields of each type, with their comments. [`unions`] sorts the events, so that a new one becomes a
+//! notice. Each type that an event refers to is then declared as it is written in Rust, in the file for its module. So a new
+//! event, field or type of item needs no change here. Only the oldest types, in [`released`], are regrouped one by one.
 #![allow(clippy::unwrap_used)]
 
+mod commands;
+mod files;
+mod named;
 mod object;
+mod released;
+mod text;
+mod unions;
 
-use iris_types::{Durability, Policy, Role};
-use ts_rs::TS;
+use self::files::File;
+use self::named::declare;
+use crate::machine::{OutputJson, RestoredRows};
 
-use self::object::{Object, compact, config, indent};
-use crate::encryption::reach::{FirstKey, Reach};
-use crate::{
-    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FileFields, FlagFields, Group,
-    GroupReceipt, Last, Marks, Member, Message, MessageReference, Presence, Receipt, RosterItem, Sent,
-    SettingsFields, Summary, Taken, With,
-};
-
-const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/sdk/src/events.ts");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/sdk/src");
 const COMMAND: &str = "UPDATE_TYPESCRIPT=1 cargo test -p iris-client-json typescript";
 
-const OPENING: &str = "\
-/**
- * The events of `docs/reference/chat-json.md` as types, with the same names and fields. An event is an object with one key, its
- * name. Times are milliseconds since 1970 by the server's clock.
- */
-
-import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
-import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
-";
-
-const CLOSING: &str = "\
-/** An event as `iris chat --json` writes it. */
-export type JsonEvent<Reference = unknown> = {
-  [Name in keyof JsonEvents]: Record<Name, JsonEvents<Reference>[Name]>;
-}[keyof JsonEvents];
-";
-
-/// Values of the field `change`, and the field of [`ChangeFields`] that only they have.
-const CHANGES: [(&[&str], &[&str]); 6] = [
-    (&["created", "renamed"], &["name"]),
-    (&["invited", "added", "joined", "removed"], &[]),
-    (&["left"], &["owner"]),
-    (&["described"], &["description"]),
-    (&["role"], &["role"]),
-    (&["policy"], &["policy"]),
-];
-/// Fields of [`Content`] that an application gives to a send. The others describe a received message.
-const BODY: &[&str] = &["text", "kind", "bytes"];
-/// Fields that the type `Target` stands for.
-const TARGET: &[&str] = &["to", "group"];
-const REFERENCE: &str = "{ ref?: Reference }";
-
 #[test]
-fn typescript_events_are_current() {
-    let generated = generate();
-    if std::env::var_os("UPDATE_TYPESCRIPT").is_some() {
-        std::fs::write(FILE, &generated).unwrap();
-    }
-    let committed = std::fs::read_to_string(FILE).unwrap();
-    assert!(committed == generated, "`{COMMAND}` writes web/sdk/src/events.ts; then run `cargo xtask web`");
-}
-
-fn generate() -> String {
-    let notice = format!("// Generated from `crates/client-json`. Do not edit; run `{COMMAND}`.\n");
-    let declarations = [names(), entries(), outcomes(), conversations(), answers()].concat().join("\n");
-    [notice, OPENING.to_owned(), declarations, events(), CLOSING.to_owned()].join("\n")
-}
-
-/// Declares the names of roles, policies, durabilities and conversations.
-fn names() -> Vec<String> {
-    let roles = [Role::Owner, Role::Admin, Role::Member].map(Role::name);
-    vec![
-        alias("The role of a member of a group.", "Role", &literals(&roles)),
-        alias(
-            "An action that a group allows to more than its owner and admins.",
-            "Policy",
-            &literals(&Policy::NAMES.map(|(_, name)| name)),
-        ),
-        alias(
-            "Number of copies that must have a message before the server answers. The default is `quorum`.",
-            "Durability",
-            &literals(&Durability::ALL.map(Durability::name)),
-        ),
-        alias(
-            "The conversation to which a message goes.",
-            "Target",
-            &one_of(Object::of::<Taken>().take(TARGET)),
-        ),
-        alias_of::<With>(&one_of(Object::of_variants::<With>())),
-    ]
-}
-
-/// Declares the parts of a history. They lack `origin`, which the SDK has only as a field of release 0.1.
-fn entries() -> Vec<String> {
-    let message = Object::of::<Message>().without(BODY).without(&["origin"]);
-    let member = Object::of::<Member>().without_flattened::<ChangeFields>().without(&["origin"]);
-    vec![
-        interface_of::<Content>("", &Object::of::<Content>().take(BODY)),
-        interface_of::<MessageReference>("", &Object::of::<MessageReference>()),
-        interface_of::<FileFields>("", &Object::of::<FileFields>()),
-        interface_of::<Message>(" extends Content, OldEntry", &message),
-        change(),
-        alias_of::<Member>(&format!("Change & OldMember & {member}")),
-        alias("A part of a conversation's history.", "Entry", "Message | Member"),
-    ]
-}
-
-fn change() -> String {
-    let mut shared = Object::of::<ChangeFields>().without(&["change"]);
-    let mut variants = Vec::new();
-    for (names, fields) in CHANGES {
-        let names = literals(names);
-        let mut variant = Object::parse(&format!("{{ change: {names} }}"));
-        variant.fields.extend(shared.take(fields).fields);
-        for field in &mut variant.fields {
-            // A group gets a new owner only if the member who has left was the owner.
-            field.is_optional = field.name == "owner";
+fn typescript_types_are_current() {
+    let mut files = files();
+    files::complete(&mut files);
+    for file in &files {
+        let path = format!("{FOLDER}/{}.ts", file.name);
+        let generated = format!(
+            "// Generated from `crates/client-json`. Do not edit; run `{COMMAND}`.\n\n{}",
+            file.text(&files)
+        );
+        if std::env::var_os("UPDATE_TYPESCRIPT").is_some() {
+            std::fs::write(&path, &generated).unwrap();
         }
-        variants.push(format!("({variant} & OldChange<{names}>)"));
+        let committed = std::fs::read_to_string(&path).unwrap_or_default();
+        assert!(
+            committed == generated,
+            "`{COMMAND}` writes web/sdk/src/{}.ts; then run `cargo xtask web`",
+            file.name
+        );
     }
-    alias_of::<ChangeFields>(&format!("{shared} & {}", union(&variants)))
 }
 
-/// Declares the outcomes of a send.
-fn outcomes() -> Vec<String> {
-    let committed = Object::of::<Sent>().without(TARGET).without_flattened::<Reach>().requiring(&["id"]);
-    let taken = Object::of::<Taken>().without(TARGET).requiring(&["id"]);
-    let mut refusal = Object::of::<ErrorEvent>().without(TARGET);
-    let failed = refusal.take(&["id"]);
+/// Returns the source of a module of this crate, given its path.
+fn source_of(module: &str) -> String {
+    let file = module.replace("::", "/").replace(env!("CARGO_CRATE_NAME"), "src");
+    std::fs::read_to_string(format!("{}/{file}.rs", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// Returns the files, each with the declarations from which the others follow.
+fn files() -> Vec<File> {
     vec![
-        alias(
-            "The place of a send in its conversation.",
-            "Committed",
-            &format!("Target & OldCommitted & {committed}"),
-        ),
-        alias_of::<Sent>(&format!("Committed & OldSent & {}", Object::of::<Reach>())),
-        alias_of::<FirstKey>(&Object::of::<FirstKey>().to_string()),
-        alias_of::<Taken>(&format!("Target & {taken}")),
-        interface(
-            "A refusal, with the code and the name that the protocol gives it.",
-            "Refusal extends OldRefusal",
-            &refusal,
-        ),
-        alias("A send that has failed for good.", "Failed", &format!("Target & Refusal & {failed}")),
+        File {
+            name: "events",
+            about: "The events of `docs/reference/chat-json.md`. Each is an object with one key, its name. Times are milliseconds since 1970 by the server's clock.",
+            modules: &[],
+            declarations: released::declarations(unions::released()),
+        },
+        File {
+            name: "encryption-events",
+            about: "The events about end-to-end encryption.",
+            modules: &["::encryption::"],
+            declarations: unions::encryption(),
+        },
+        File {
+            name: "items",
+            about: "The items of a timeline, and the answers and notices that carry them.",
+            modules: &["::timeline::items::"],
+            declarations: Vec::new(),
+        },
+        File {
+            name: "losses",
+            about: "What a restore of the server has lost. The device repeats its own messages and removals, and reports the rest.",
+            modules: &["::losses::"],
+            declarations: Vec::new(),
+        },
+        File {
+            name: "command-fields",
+            about: "The commands of `docs/reference/chat-json.md`.",
+            modules: &["::timeline::command::"],
+            declarations: vec![commands::declaration()],
+        },
+        File {
+            name: "outputs",
+            about: "The outputs of the machine, and the content of the local database.",
+            modules: &["::machine::", "::stored::", "::timeline::given::"],
+            declarations: vec![declare::<OutputJson>(), declare::<RestoredRows>()],
+        },
+        File {
+            name: "later-events",
+            about: "The answers and notices that are in no released union of events, and can grow.",
+            modules: &["::"],
+            declarations: unions::later(),
+        },
     ]
-}
-
-/// Declares the list of conversations.
-fn conversations() -> Vec<String> {
-    let mut last = Object::of::<Last>().requiring(&["text", "kind"]);
-    let text = last.take(&["text", "doubtful"]);
-    let other = format!("{{ text: null; {} }}", last.take(&["kind"]).field("kind"));
-    let previews = union(&[text.to_string(), other, "({ text: null } & Change)".to_owned()]);
-    let mut summary =
-        Object::of::<Summary>().without_flattened::<FlagFields>().requiring(&["with", "group", "name"]);
-    let titles = union(&[summary.take(&["with"]).to_string(), summary.take(&["group", "name"]).to_string()]);
-    vec![
-        interface_of::<FlagFields>("", &Object::of::<FlagFields>()),
-        alias_of::<Last>(&format!("{last} & {previews}")),
-        alias_of::<Summary>(&format!("{titles} & Flags & OldSummary & {summary}")),
-    ]
-}
-
-/// Declares the answers to the other queries.
-fn answers() -> Vec<String> {
-    let mut events = Object::of_variants::<Event>();
-    let mut group = Object::parse(&events.field("group").value);
-    group.fields.extend(Object::of::<Group>().fields);
-    vec![
-        interface_of::<Marks>("", &Object::of::<Marks>()),
-        interface(
-            "The members who have a message.",
-            "Receipts",
-            &Object::parse(&events.field("receipts").value),
-        ),
-        interface_of::<Group>(" extends OldGroup", &group),
-        interface_of::<RosterItem>("", &Object::of::<RosterItem>()),
-        interface_of::<SettingsFields>(
-            " extends OldSettings",
-            &Object::of::<SettingsFields>().without(&["at"]),
-        ),
-        interface_of::<Presence>(" extends OldPresence", &Object::of::<Presence>()),
-        interface_of::<Device>(" extends OldDevice", &Object::of::<Device>()),
-    ]
-}
-
-/// Declares the type of each event under the event's name.
-fn events() -> String {
-    let mut events = Object::of_variants::<Event>();
-    for event in &mut events.fields {
-        let value = event.value.as_str();
-        event.value = match event.name.as_str() {
-            "sent" | "accepted" | "queued" => format!("{value} & {REFERENCE}"),
-            "error" => format!("Refusal | (Failed & {REFERENCE})"),
-            "history_end" => format!("With & {}", Object::parse(value).without(&["with", "group"])),
-            "conversation" => Object::of::<Conversation>().to_string(),
-            "receipt" => Object::of::<Receipt>().to_string(),
-            "group_receipt" => Object::of::<GroupReceipt>().to_string(),
-            "receipts" => "Receipts".to_owned(),
-            "group" => format!("Group | {}", Object::parse(value)),
-            "settings" => format!("{value} & {}", Object::of::<SettingsFields>().take(&["at"])),
-            _ if value == "Record<symbol, never>" => "Record<string, never>".to_owned(),
-            _ if value.starts_with('{') => Object::parse(value).to_string(),
-            _ => value.to_owned(),
-        };
-    }
-    events.field("conversation").comment = comment_of::<Conversation>();
-    events.field("receipt").comment = comment_of::<Receipt>();
-    events.field("group_receipt").comment = comment_of::<GroupReceipt>();
-    // `ts-rs` does not hand out the comments of variants.
-    events.field("decrypted").comment = comment(
-        "A message that was `waiting` or had `no_key` has its final content. It comes again after a restart until it is processed.",
-    );
-    interface(
-        "All events, by name. `Reference` is the type of what comes back with the outcome of a send.",
-        "JsonEvents<Reference = unknown> extends EncryptionEvents, EncryptionAnswers",
-        &events,
-    )
-}
-
-fn alias(about: &str, name: &str, value: &str) -> String {
-    format!("{}export type {name} = {value};\n", comment(about))
-}
-
-/// Declares a type with the name and the comment of `T`.
-fn alias_of<T: TS>(value: &str) -> String {
-    format!("{}export type {} = {value};\n", comment_of::<T>(), T::ident(&config()))
-}
-
-fn interface(about: &str, head: &str, fields: &Object) -> String {
-    format!("{}export interface {head} {}\n", comment(about), fields.block())
-}
-
-/// Declares an interface with the name and the comment of `T`.
-fn interface_of<T: TS>(extends: &str, fields: &Object) -> String {
-    format!("{}export interface {}{extends} {}\n", comment_of::<T>(), T::ident(&config()), fields.block())
-}
-
-fn comment(text: &str) -> String {
-    format!("/** {text} */\n")
-}
-
-fn comment_of<T: TS>() -> String {
-    compact(&T::docs().unwrap())
-}
-
-/// Returns the union of these strings.
-fn literals(names: &[&str]) -> String {
-    Vec::from_iter(names.iter().map(|name| format!("'{name}'"))).join(" | ")
-}
-
-/// Returns the union of objects that each have one of these fields.
-fn one_of(Object { fields }: Object) -> String {
-    Vec::from_iter(fields.iter().map(|field| format!("{{ {}: {} }}", field.name, field.value))).join(" | ")
-}
-
-/// Returns a union in parentheses, with each variant on a new line.
-fn union(variants: &[String]) -> String {
-    let lines = Vec::from_iter(variants.iter().map(|variant| format!("| {variant}\n")));
-    format!("(\n{})", indent(&lines.concat()))
 }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::command::{BadCommand, Place};
-use crate::event::{Content, FlagFields};
+use crate::event::{Chat, Content, FlagFields};
 
 /// Names of the settings in a group's policy: a single name, or a list.
 #[derive(Deserialize)]
@@ -84,6 +84,13 @@ pub(crate) fn body(
         (Some(text), None, None) => Ok(Body::new(text_kind, text.into())?),
         (None, Some(kind), Some(digits)) => Ok(Body::new(BodyKind(kind), from_hexadecimal(&digits)?.into())?),
         _ => Err(BadCommand::NotOneBody),
+    }
+}
+
+impl Chat {
+    pub(crate) fn new(target: &Target, conversation: ConversationId) -> Self {
+        let (with, group) = target_fields(target);
+        Self { conversation: conversation.to_string(), with, group }
     }
 }
 

@@ -5,6 +5,8 @@
 
 #[path = "samples/encryption.rs"]
 mod encryption;
+#[path = "events/items.rs"]
+mod item_tests;
 mod samples;
 #[path = "samples/timeline.rs"]
 mod timeline;

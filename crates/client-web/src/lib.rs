@@ -6,8 +6,7 @@
 //!
 //! - [`Machine`] is one device of a user. It also runs natively, for tests.
 //! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`, and `files.rs` the encryption of files.
-//! - `output.rs` and `rows.rs` have the JSON types around events. `web/sdk/src/machine.ts` declares the same types in
-//!   TypeScript. `web/tests/samples.ts`, which a test of this crate writes, proves that they agree.
+//! - [`iris_client_json::machine`] has the JSON types around events, from which those of TypeScript are generated.
 //!
 //! Offsets, `seq` and times in milliseconds are JSON numbers. They are exact up to 2^53 and stay far below.
 
@@ -30,20 +29,16 @@ mod items;
 mod key_fields;
 mod machine;
 mod options;
-mod output;
-mod rows;
 #[cfg(feature = "vectors")]
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 #[path = "../../protocol/tests/vectors/server_fields.rs"]
 mod server_fields;
-mod table;
 #[cfg(target_arch = "wasm32")]
 mod unicode;
 #[cfg(feature = "vectors")]
 mod vectors;
 
 pub use command::commands;
+pub use iris_client_json::machine::OutputJson;
 pub use machine::{DamagedTable, InvalidJson, Machine, StartError};
 pub use options::{Encryption, InvalidOptions};
-pub use output::{AnswerJson, MarkJson, OutputJson};
-pub use rows::{ErasedRow, OperationRow, RestoredRows, SettledRow, UndeliveredRow};

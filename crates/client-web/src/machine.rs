@@ -2,14 +2,12 @@
 
 use bytes::Bytes;
 use iris_client_core::{ClientCore, Config, Now, Output, Recognised, StoreToken};
+use iris_client_json::machine::{MarkJson, OutputJson, RestoredRows, UndeliveredRow, unpack_scans};
 use iris_client_json::{CommandError, EventCodec, InvalidRow, stored_message};
 use iris_types::{DeviceId, InvalidName, Monotonic, Offset, Timestamp, UserId};
 
 use crate::command;
 use crate::options::{Encryption, InvalidOptions};
-use crate::output::{MarkJson, OutputJson};
-use crate::rows::{RestoredRows, UndeliveredRow};
-use crate::table;
 
 /// A [`ClientCore`] whose arguments and results are JSON. Times are in milliseconds.
 #[derive(Debug)]
@@ -113,7 +111,7 @@ impl Machine {
     /// Records that all `store` outputs up to `token` are durable. `repeated` lists, in ascending order, the offsets of
     /// stored messages that the device had already received before the server was restored from a backup. The
     /// application does not get them again. `kept` is a JSON array with the results of `find_kept`, as rows of undelivered
-    /// entries. A damaged one counts as missing. `scans` has the results of `scan`, as `table.rs` describes them. `messages`
+    /// entries. A damaged one counts as missing. `scans` has the results of `scan`, as [`unpack_scans`] reads them. `messages`
     /// is a JSON array with a list for each `read_messages`, whose elements are events as JSON texts.
     ///
     /// # Errors
@@ -126,7 +124,7 @@ impl Machine {
         scans: Vec<u8>,
         messages: &str,
     ) -> Result<(), DamagedTable> {
-        let scans = table::unpack(scans.into()).ok_or(DamagedTable)?;
+        let scans = unpack_scans(scans.into()).ok_or(DamagedTable)?;
         let messages: Vec<Vec<String>> = serde_json::from_str(messages).map_err(|_| DamagedTable)?;
         let messages = messages.iter().map(|rows| {
             let read = rows.iter().filter_map(|row| stored_message(serde_json::from_str(row).ok()?));

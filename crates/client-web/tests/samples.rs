@@ -1,5 +1,5 @@
 //! Writes `web/tests/samples.ts`: one output of each kind, and a local database with all kinds of rows. The TypeScript
-//! compiler then fails if `web/sdk/src/machine.ts` or `web/sdk/src/events.ts` declare other types.
+//! compiler then fails if the generated types in `web/sdk/src/` do not describe them.
 //!
 //! `UPDATE_SAMPLES=1` writes the file anew. Review the difference.
 

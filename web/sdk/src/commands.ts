@@ -1,13 +1,16 @@
 /** Runs the commands of `docs/reference/chat-json.md` at the tab that leads, and picks their answers. */
 
+import type { CommandFields } from './command-fields.js';
 import { machineCommands } from './deprecated.js';
 import { IrisError } from './error.js';
 import type { JsonEvents } from './events.js';
 import type { Call } from './host.js';
-import type { LaterAnswers, MachineEvent } from './machine.js';
+import type { LaterAnswers } from './later-events.js';
+import type { MachineEvent } from './machine.js';
 import type { Target, With } from './types.js';
 
-type Answers = JsonEvents & LaterAnswers;
+/** The events that can answer a command, by name. */
+export type Answers = JsonEvents & LaterAnswers;
 
 export class Commands {
   readonly #call: Call;
@@ -22,12 +25,16 @@ export class Commands {
   }
 
   /** Runs a command. Returns the fields of the event that answers it. */
-  async ask<Name extends keyof Answers>(event: Name, command: string, fields: Record<string, unknown>): Promise<Answers[Name]> {
+  async ask<Name extends keyof Answers, Command extends keyof CommandFields>(
+    event: Name,
+    command: Command,
+    fields: CommandFields[Command],
+  ): Promise<Answers[Name]> {
     return fieldsOf(event, await this.events(command, fields));
   }
 
   /** Runs a command. Returns all events that answer it. */
-  events(command: string, fields: Record<string, unknown>): Promise<MachineEvent[]> {
+  events<Command extends keyof CommandFields>(command: Command, fields: CommandFields[Command]): Promise<MachineEvent[]> {
     if (!this.has(command)) throw new IrisError('unsupported', `this client does not know ${command}`);
     return this.#call('ask', { command, fields });
   }

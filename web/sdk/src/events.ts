@@ -1,12 +1,9 @@
 // Generated from `crates/client-json`. Do not edit; run `UPDATE_TYPESCRIPT=1 cargo test -p iris-client-json typescript`.
 
-/**
- * The events of `docs/reference/chat-json.md` as types, with the same names and fields. An event is an object with one key, its
- * name. Times are milliseconds since 1970 by the server's clock.
- */
+/** The events of `docs/reference/chat-json.md`. Each is an object with one key, its name. Times are milliseconds since 1970 by the server's clock. */
 
 import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
-import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
+import type { EncryptionAnswers, EncryptionEvents } from './encryption-events.js';
 
 /** The role of a member of a group. */
 export type Role = 'owner' | 'admin' | 'member';
@@ -290,10 +287,16 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
   ready: { user: string; device: string };
   synced: Record<string, never>;
   sent: Sent & { ref?: Reference };
+  /** Result of a best-effort message: the server has taken it, but it may be lost. */
   accepted: Taken & { ref?: Reference };
+  /** The server has the message, which waits for the region of its conversation. `sent` or `error` follows. */
   queued: Taken & { ref?: Reference };
   message: Message;
   member: Member;
+  /**
+   * The end of the answer to a `history` command. The conversation is named by `with` (the other user) or `group`
+   * (the group's id). `count` messages were returned, and `more` is `true` if further ones exist in that direction.
+   */
   history_end: With & { count: number; more: boolean };
   conversations: { items: Array<Summary>; next: string | null };
   /**
@@ -337,6 +340,10 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
     at: number;
   };
   receipts: Receipts;
+  /**
+   * Answer to the command `group_create`, with only the id of the new group, or to the command `group`, with
+   * its details as well.
+   */
   group: Group | { group: string };
   roster: { group: string; items: Array<RosterItem>; next: string | null };
   presence: PresenceState;

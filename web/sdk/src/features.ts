@@ -1,14 +1,16 @@
 /** Groups and presence. */
 
+import type { CommandFields } from './command-fields.js';
+import type { Answers } from './commands.js';
 import { addToGroup } from './deprecated.js';
-import type { Group, JsonEvents, Policy, PresenceState, Role, RosterItem } from './events.js';
+import type { Group, Policy, PresenceState, Role, RosterItem } from './events.js';
 
 /** Runs a command and returns the fields of the event that answers it. */
-export type Ask = <Name extends keyof JsonEvents>(
+export type Ask = <Name extends keyof Answers, Command extends keyof CommandFields>(
   event: Name,
-  command: string,
-  fields: Record<string, unknown>,
-) => Promise<JsonEvents[Name]>;
+  command: Command,
+  fields: CommandFields[Command],
+) => Promise<Answers[Name]>;
 
 export interface NewGroup {
   name: string;
@@ -87,7 +89,7 @@ export class Groups {
     return { ...roster, members: roster.items };
   }
 
-  async #change(command: string, fields: Record<string, unknown>): Promise<void> {
+  async #change<Name extends keyof CommandFields>(command: Name, fields: CommandFields[Name]): Promise<void> {
     await this.#ask('done', command, fields);
   }
 }

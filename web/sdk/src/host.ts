@@ -1,7 +1,8 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 
 import { Driver, type DriverOptions } from './driver.js';
-import type { EncryptionOptions, SendWaits } from './encryption.js';
+import type { SendWaits } from './encryption-events.js';
+import type { EncryptionOptions } from './encryption.js';
 import { IrisError } from './error.js';
 import type { With } from './events.js';
 import { countParts } from './files/cipher.js';

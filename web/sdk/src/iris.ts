@@ -14,21 +14,22 @@ import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
 import { History } from './history.js';
 import type { Call, Calls } from './host.js';
-import type { ChatSummary, MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
+import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
 import { PAGE_ITEMS_MAX, WINDOW_ITEMS } from './limits.js';
 import type { Entry, PresenceState } from './events.js';
+import type { Load } from './later-events.js';
 import type { Losses } from './losses.js';
 import { loadMachine } from './machine.js';
-import { Notices, type Load, type NoticeTypes } from './notices.js';
+import { Notices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
-import { pointerOf } from './pointer.js';
+import { type MessagePointer, pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
 import { search } from './search.js';
 import { Sends, type Sending } from './sends.js';
 import type { Database, Storage } from './storage.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
-import { isSamePlace, Timeline } from './timeline.js';
+import { isSamePlace, Timeline, type TimelineQuestion } from './timeline.js';
 import type { SocketLike } from './transport.js';
 import type {
   Device,

@@ -1,21 +1,12 @@
-/** The timeline's table. Only the machine knows what its rows mean: `crates/client-web/src/table.rs` has their layout. */
+/** The timeline's table. Only the machine knows what its rows mean: `crates/client-json/src/machine/table.rs` has their layout. */
 
 import { bytesOf } from './bytes.js';
+import type { StoreOperation } from './outputs.js';
 import { answer } from './requests.js';
 
-/** A read of the first `limit` rows with `start <= key < end`, or of the last ones. Keys are hexadecimal. */
-export interface Scan {
-  type: 'scan';
-  start: string;
-  end: string;
-  limit: number;
-  is_descending: boolean;
-}
+export type Scan = Extract<StoreOperation, { type: 'scan' }>;
 
-export type TableChange =
-  | { type: 'put_row'; key: string; row: string }
-  | { type: 'delete_row'; key: string }
-  | { type: 'delete_rows'; start: string; end: string };
+export type TableChange = Extract<StoreOperation, { type: 'put_row' | 'delete_row' | 'delete_rows' }>;
 
 export function changeTable(table: IDBObjectStore, change: TableChange): void {
   if (change.type === 'put_row') table.put(bytesOf(change.row), change.key);

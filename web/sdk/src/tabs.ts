@@ -12,7 +12,7 @@ import { asIrisError, IrisError, type PlainError } from './error.js';
 import { entryEvent } from './entries.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
-import type { Load } from './notices.js';
+import type { Load } from './later-events.js';
 import { plain, type StoredEntry } from './stores.js';
 import { isOutcome, type NamedEvent, type State } from './types.js';
 

@@ -2,7 +2,7 @@
 
 import type { PlainError } from './error.js';
 import type { Target } from './events.js';
-import type { MessagePointer } from './items.js';
+import type { MessagePointer } from './pointer.js';
 
 /** A file to send, and its message. */
 export type NewFile = Target & {

@@ -1,10 +1,10 @@
 /** What applications see beside the events of `docs/reference/chat-json.md`. */
 
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
-import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
+import type { EncryptionEvents, EncryptionStatus } from './encryption-events.js';
 import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
-import type { MessagePointer } from './items.js';
+import type { MessagePointer } from './pointer.js';
 import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
 
 export type {
@@ -12,12 +12,12 @@ export type {
   Contact,
   ConversationEncryption,
   DeviceKeys,
-  EncryptionOptions,
   EncryptionStatus,
   EncryptionSummary,
   SendWaits,
   Trust,
-} from './encryption.js';
+} from './encryption-events.js';
+export type { EncryptionOptions } from './encryption.js';
 export type {
   Change,
   Content,

@@ -8,7 +8,7 @@ use iris_types::{Target, UserId};
 
 use super::event::{self, CannotRead, DeviceKeys, SendWaits, Status, TrustFields};
 use crate::values::target_fields;
-use crate::{Event, EventCodec};
+use crate::{Chat, Event, EventCodec};
 
 impl EventCodec {
     pub(crate) fn keys_changed(&self, target: &Target, changes: &[KeyChange]) -> Event {
@@ -36,9 +36,9 @@ impl EventCodec {
 
     pub(crate) fn encryption(&self, event: &EncryptionEvent) -> Event {
         match event {
-            EncryptionEvent::Status(status) => Event::Encryption(status.into()),
+            EncryptionEvent::Status(status) => Event::Encryption { status: status.into(), undecrypted: None },
             EncryptionEvent::Summary { status, undecrypted, .. } => {
-                Event::Encryption(Status { undecrypted: Some(*undecrypted), ..status.into() })
+                Event::Encryption { status: status.into(), undecrypted: Some(*undecrypted) }
             }
             EncryptionEvent::ApprovalRequested { device } => {
                 Event::ApprovalRequested { device: device.to_string() }
@@ -59,8 +59,7 @@ impl EventCodec {
             EncryptionEvent::Alarm(alarm) => Event::Alarm(alarm.into()),
             EncryptionEvent::SendWaits { number, to, reason } => send_waits(*number, to, reason, &self.user),
             EncryptionEvent::Encrypted { conversation, with, from } => {
-                let (with, group) = target_fields(with);
-                Event::Encrypted { conversation: conversation.to_string(), with, group, seq: from.0 }
+                Event::Encrypted { chat: Chat::new(with, *conversation), seq: from.0 }
             }
             EncryptionEvent::MembersConfirmed { group, by } => {
                 Event::MembersConfirmed { group: group.to_string(), user: by.to_string() }
@@ -140,21 +139,20 @@ fn send_waits(number: MessageNumber, to: &Target, reason: &WaitReason, me: &User
 
 impl From<&EncryptionStatus> for Status {
     fn from(status: &EncryptionStatus) -> Self {
-        let none = Self::default();
         match status {
-            EncryptionStatus::SettingUp => Self { status: "setting_up", ..none },
-            EncryptionStatus::WaitingForApproval { code, approvers, has_recovery_key } => Self {
-                status: "waiting_for_approval",
-                code: Some(code.clone()),
-                approvers: Some(names(approvers)),
-                has_recovery_key: Some(*has_recovery_key),
-                ..none
-            },
+            EncryptionStatus::SettingUp => Self::SettingUp,
+            EncryptionStatus::WaitingForApproval { code, approvers, has_recovery_key } => {
+                Self::WaitingForApproval {
+                    code: code.clone(),
+                    approvers: names(approvers),
+                    has_recovery_key: *has_recovery_key,
+                }
+            }
             EncryptionStatus::Ready { has_recovery_key } => {
-                Self { status: "ready", has_recovery_key: Some(*has_recovery_key), ..none }
+                Self::Ready { has_recovery_key: *has_recovery_key }
             }
             EncryptionStatus::Removed { is_identity_reset } => {
-                Self { status: "removed", identity_reset: Some(*is_identity_reset), ..none }
+                Self::Removed { identity_reset: *is_identity_reset }
             }
         }
     }
@@ -163,9 +161,9 @@ impl From<&EncryptionStatus> for Status {
 impl From<Trust> for TrustFields {
     fn from(trust: Trust) -> Self {
         match trust {
-            Trust::NotCompared => Self { trust: "not_compared", blocks_sending: false },
-            Trust::Compared => Self { trust: "compared", blocks_sending: false },
-            Trust::Changed { blocks_sending } => Self { trust: "changed", blocks_sending },
+            Trust::NotCompared => Self { trust: event::Trust::NotCompared, blocks_sending: false },
+            Trust::Compared => Self { trust: event::Trust::Compared, blocks_sending: false },
+            Trust::Changed { blocks_sending } => Self { trust: event::Trust::Changed, blocks_sending },
         }
     }
 }

@@ -9,51 +9,59 @@ use crate::fields::{GroupUser, Nothing, OneDevice, Switch, User, read};
 use crate::values::{bad, device, id, place, user};
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Approve {
+pub(crate) struct Approve {
     code: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Remove {
+pub(crate) struct Remove {
     device: String,
     #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<bool>"))]
     lost: bool,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct RecoveryCreate {
+pub(crate) struct RecoveryCreate {
     current: Option<String>,
     key: Option<String>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Recover {
+pub(crate) struct Recover {
     key: String,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Compared {
+pub(crate) struct Compared {
     user: String,
     safety_number: String,
     on: bool,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Conversation {
+pub(crate) struct Conversation {
     conversation: Option<String>,
     with: Option<String>,
     group: Option<String>,
 }
 
 #[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-struct Strict {
+pub(crate) struct Strict {
     on: Option<bool>,
 }
 

@@ -44,6 +44,17 @@ pub struct Taken {
     pub reference: Option<Value>,
 }
 
+/// The conversation of an event: its id, and either its other member or its group.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+pub struct Chat {
+    pub conversation: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+}
+
 /// A message as others refer to it: by its author and its id.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -372,10 +383,20 @@ pub struct Device {
     pub current: bool,
 }
 
+/// The server's overload level: 0 without overload and without a connection, and at most 5 so far. From 1, typing notices are
+/// not sent. From 2, watched users are reported like those who show nothing, until the level falls.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Load {
+    pub level: u8,
+    /// True from level 4: answers and messages may take long, so tell the user. The client repeats all requests by itself.
+    pub busy: bool,
+}
+
 /// The event `error`: the server or the client has refused a command. `id`, `to` and `group` are set only if sending a
 /// message has failed, and identify that message and its recipient.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields, rename = "Refusal"))]
 pub struct ErrorEvent {
     pub code: u16,
     pub name: String,
@@ -397,6 +418,6 @@ pub struct ErrorEvent {
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-const fn is_false(value: &bool) -> bool {
+pub(crate) const fn is_false(value: &bool) -> bool {
     !*value
 }

@@ -13,12 +13,16 @@ use crate::{BadCommand, Command, FileFields, HookCommand, Place};
 /// Items or hits for a command without `limit`.
 const DEFAULT_LIMIT: usize = 50;
 
-/// Fields that name a message.
-#[derive(serde::Deserialize)]
+/// The fields that name a message: `from` and `id`, or the `outbox_number` of an unsent one.
+#[derive(Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Pointer {
+pub struct Pointer {
+    #[serde(skip_serializing_if = "Option::is_none")]
     from: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     outbox_number: Option<u64>,
 }
 
@@ -105,6 +109,18 @@ impl Pointer {
             }
             (None, None, Some(number)) => Ok(Reference::Unsent(MessageNumber(number))),
             _ => Err(bad(field, "either from and id, or outbox_number")),
+        }
+    }
+}
+
+impl From<&Reference> for Pointer {
+    fn from(reference: &Reference) -> Self {
+        match reference {
+            Reference::Sent { from, id } => {
+                Self { from: Some(from.to_string()), id: Some(id.to_string()), outbox_number: None }
+            }
+            Reference::Unsent(number) => Self { outbox_number: Some(number.0), ..Self::default() },
+            _ => Self::default(),
         }
     }
 }

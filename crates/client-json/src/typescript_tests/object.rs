@@ -70,6 +70,18 @@ impl Object {
         self.without(&Vec::from_iter(flattened.fields.iter().map(|field| field.name.as_str())))
     }
 
+    /// Removes the fields of `part` if the object has all of them, with the same types. Returns `false` otherwise.
+    pub(super) fn remove_part(&mut self, part: &Self) -> bool {
+        let has = |object: &Self, field: &Field| {
+            object.fields.iter().any(|own| own.to_string() == field.to_string())
+        };
+        let has_all = part.fields.iter().all(|field| has(self, field));
+        if has_all {
+            self.fields.retain(|field| !has(part, field));
+        }
+        has_all
+    }
+
     pub(super) fn requiring(mut self, names: &[&str]) -> Self {
         for name in names {
             self.field(name).is_optional = false;
@@ -110,7 +122,7 @@ impl Field {
             comment: compact(comment),
             name: name.trim_matches(['"', '?']).to_owned(),
             is_optional: name.ends_with('?'),
-            value: value.replace(", }", " }"),
+            value: value.replace(", }", " }").replace('"', "'"),
         }
     }
 }
@@ -135,8 +147,8 @@ pub(super) fn indent(text: &str) -> String {
     text.split_inclusive('\n').flat_map(|line| ["  ", line]).collect()
 }
 
-/// Splits at each separator that is outside of braces, angle brackets and comments. Leaves out empty parts.
-fn split(text: &str, separator: char) -> Vec<&str> {
+/// Splits at each separator that is outside of brackets and comments. Leaves out empty parts.
+pub(super) fn split(text: &str, separator: char) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut start = 0;
     let mut depth = 0;
@@ -145,8 +157,8 @@ fn split(text: &str, separator: char) -> Vec<&str> {
         match letter {
             _ if at < comment_end => {}
             '/' => comment_end = at + comment_length(&text[at..]),
-            '{' | '<' => depth += 1,
-            '}' | '>' => depth -= 1,
+            '{' | '<' | '(' | '[' => depth += 1,
+            '}' | '>' | ')' | ']' => depth -= 1,
             _ if letter == separator && depth == 0 => {
                 parts.push(text[start..at].trim());
                 start = at + 1;

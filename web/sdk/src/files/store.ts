@@ -6,7 +6,7 @@
 
 import { IrisError, type PlainError } from '../error.js';
 import type { FileInfo, Target } from '../events.js';
-import type { MessagePointer } from '../items.js';
+import type { MessagePointer } from '../pointer.js';
 import { COPIES_BYTES_MAX, COPIES_MAX, UPLOADS_MAX } from '../limits.js';
 import { answer, completion } from '../requests.js';
 import type { Sealed } from './cipher.js';

@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use iris_client_core::{Recognised, TableRow};
 
-pub(crate) fn pack(row: &TableRow) -> Vec<u8> {
+pub(super) fn pack(row: &TableRow) -> Vec<u8> {
     let mut packed = Vec::with_capacity(8 + row.key.len() + row.value.len());
     for field in [&row.key, &row.value] {
         packed.extend_from_slice(&(field.len() as u32).to_be_bytes());
@@ -16,7 +16,7 @@ pub(crate) fn pack(row: &TableRow) -> Vec<u8> {
 }
 
 /// Reads the results of scans, one after the other. `None` if they are malformed.
-pub(crate) fn unpack(mut bytes: Bytes) -> Option<Vec<Recognised>> {
+pub fn unpack_scans(mut bytes: Bytes) -> Option<Vec<Recognised>> {
     let mut scans = Vec::new();
     while !bytes.is_empty() {
         let mut rows = Vec::new();
@@ -50,7 +50,7 @@ mod tests {
         let row = TableRow { key: Bytes::from_static(b"key"), value: Bytes::new() };
         let bytes = [vec![0, 0, 0, 0], vec![0, 0, 0, 2], pack(&row), pack(&row)].concat();
         let expected = vec![Recognised::Rows(Vec::new()), Recognised::Rows(vec![row.clone(), row])];
-        assert_eq!(unpack(bytes.clone().into()), Some(expected));
-        assert_eq!(unpack(Bytes::from(bytes).slice(..14)), None);
+        assert_eq!(unpack_scans(bytes.clone().into()), Some(expected));
+        assert_eq!(unpack_scans(Bytes::from(bytes).slice(..14)), None);
     }
 }

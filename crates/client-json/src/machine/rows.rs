@@ -5,15 +5,17 @@ use iris_client_core::{
     ErasedMessage, MessageName, MessageNumber, Recognised, Restored, StoreOperation, TableOperation,
     UndeliveredEntry,
 };
-use iris_client_json::{
-    Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
-    settled_send, undelivered_entry,
-};
 use iris_types::{Cursor, Fingerprint, InboxItem, InboxMessage, Offset, Seq};
 use serde::{Deserialize, Serialize};
 
-/// A change of the local database as JSON. [`StoreOperation`] describes each kind.
+use crate::{
+    Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
+    settled_send, undelivered_entry,
+};
+
+/// A change of the local database, or a read of it.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "StoreOperation"))]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum OperationRow {
     PutUnsent {
@@ -85,7 +87,7 @@ pub enum OperationRow {
         start: String,
         end: String,
     },
-    /// Reads the first `limit` rows of such a range, or the last ones, descending.
+    /// Reads the first `limit` rows with `start <= key < end`, or the last ones, descending.
     Scan {
         start: String,
         end: String,
@@ -102,8 +104,9 @@ pub enum OperationRow {
     },
 }
 
-/// A message that was deleted or has expired, and the id of its file.
+/// A message that was deleted or has expired, and the id of its file. Another message, or none, may be at `seq`.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Erased"))]
 pub struct ErasedRow {
     conversation: String,
     id: String,
@@ -114,13 +117,16 @@ pub struct ErasedRow {
 
 /// Result of a message that this device has sent, stored as the event `sent`, `accepted` or `error`.
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Settled"))]
 pub struct SettledRow {
     number: u64,
+    #[cfg_attr(test, ts(type = "Outcome"))]
     event: Event,
 }
 
 /// An inbox entry that the application has not processed, stored as the event that reports it.
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Undelivered"))]
 pub struct UndeliveredRow {
     offset: u64,
     event: Event,
@@ -128,10 +134,12 @@ pub struct UndeliveredRow {
 
 /// Content of the local database when the client starts. Missing fields are 0 or empty.
 #[derive(Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Restored"))]
 #[serde(deny_unknown_fields, default)]
 pub struct RestoredRows {
     pub cursor: u64,
     pub fingerprint: Option<u32>,
+    /// Offset of the last `start_over`, or 0 if there was none.
     pub base: u64,
     pub last_number: u64,
     pub unsent: Vec<UnsentRow>,
@@ -191,7 +199,7 @@ impl OperationRow {
     fn of_table(operation: &TableOperation) -> Self {
         match operation {
             TableOperation::Put(row) => {
-                Self::PutRow { key: hexadecimal(&row.key), row: hexadecimal(&crate::table::pack(row)) }
+                Self::PutRow { key: hexadecimal(&row.key), row: hexadecimal(&super::table::pack(row)) }
             }
             TableOperation::Delete(key) => Self::DeleteRow { key: hexadecimal(key) },
             TableOperation::DeleteRange { start, end } => {
@@ -221,7 +229,7 @@ impl From<&ErasedMessage> for ErasedRow {
 
 impl UndeliveredRow {
     /// Returns the row as the result of a `find_kept`, `None` if it is not a valid message.
-    pub(crate) fn into_kept(self) -> Option<Recognised> {
+    pub fn into_kept(self) -> Option<Recognised> {
         let Ok(UndeliveredEntry::Item { item: InboxItem::Message(message), .. }) =
             undelivered_entry(Offset(self.offset), self.event)
         else {

@@ -3,14 +3,15 @@
 use iris_client_core::{
     ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Output, QueryNumber, TimelineNotice,
 };
-use iris_client_json::{ErrorEvent, Event, EventCodec};
 use iris_types::Offset;
 use serde::{Deserialize, Serialize};
 
-use crate::rows::OperationRow;
+use super::OperationRow;
+use crate::{ErrorEvent, Event, EventCodec};
 
 /// Work for the TypeScript SDK, which has to carry out the outputs in their order.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Output"))]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum OutputJson {
     Connect {
@@ -44,7 +45,7 @@ pub enum OutputJson {
         ticket: String,
     },
     /// Events for the application. `answer` names the query that they answer, if any. Unless `mark` is `null`, pass it
-    /// to [`crate::Machine::handled`] once the application has processed all of them.
+    /// to `Machine.handled` once the application has processed all of them.
     Events {
         events: Vec<Event>,
         answer: Option<AnswerJson>,
@@ -54,14 +55,16 @@ pub enum OutputJson {
 
 /// Number of the query that a list of events answers, and a flag that says if these events complete the answer.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Answer"))]
 pub struct AnswerJson {
     query: u64,
     /// `true` if these events end the answer to the query, `false` if further pages of it follow.
     is_complete: bool,
 }
 
-/// A [`HandledUpTo`] as JSON: the events that the application has processed.
+/// The events that the application has processed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Mark"))]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum MarkJson {
     Entries { offset: u64 },
