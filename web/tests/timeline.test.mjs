@@ -82,7 +82,7 @@ test('the list of conversations has the latest text of the last message', LIMIT,
   const [ann, bob] = await pair('a9', 'b9');
   const preview = async () => (await bob.iris.conversations())[0].last.text;
   const { id } = await sent(ann.iris.send({ to: 'b9', text: 'at five' }));
-  const edited = new Promise((resolve) => bob.iris.onNotice('edited', resolve));
+  const edited = new Promise((resolve) => bob.iris.notices.on('edited', resolve));
   await sent(ann.iris.edit(ann.place, { from: 'a9', id }, 'at six'));
   await edited;
   assert.equal(await preview(), 'at six');

@@ -1,4 +1,4 @@
-/** End-to-end encryption: its types, with the names of `docs/reference/chat-json.md`, and the methods of `iris.encryption`. */
+/** End-to-end encryption: its options, and the methods of `iris.encryption`. */
 /** Devices, recovery and safety numbers. The status of this device is in `iris.state`. */
 export class Encryption {
     #ask;
@@ -83,9 +83,7 @@ export class Encryption {
     }
     /** Answers also without a connection. */
     async isStrict() {
-        // Released programs know all names of `JsonEvents`, so this answer is not among them.
-        const answer = await this.#ask('strict', 'strict', {});
-        return answer.on;
+        return (await this.#ask('strict', 'strict', {})).on;
     }
     conversation(of) {
         return this.#ask('conversation_encryption', 'conversation_encryption', { ...of });

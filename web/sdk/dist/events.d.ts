@@ -1,9 +1,6 @@
-/**
- * The events of `docs/reference/chat-json.md` as types, with the same names and fields. An event is an object with one key, its
- * name. Times are milliseconds since 1970 by the server's clock.
- */
+/** The events of `docs/reference/chat-json.md`. Each is an object with one key, its name. Times are milliseconds since 1970 by the server's clock. */
 import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
-import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
+import type { EncryptionAnswers, EncryptionEvents } from './encryption-events.js';
 /** The role of a member of a group. */
 export type Role = 'owner' | 'admin' | 'member';
 /** An action that a group allows to more than its owner and admins. */
@@ -294,14 +291,20 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
     sent: Sent & {
         ref?: Reference;
     };
+    /** Result of a best-effort message: the server has taken it, but it may be lost. */
     accepted: Taken & {
         ref?: Reference;
     };
+    /** The server has the message, which waits for the region of its conversation. `sent` or `error` follows. */
     queued: Taken & {
         ref?: Reference;
     };
     message: Message;
     member: Member;
+    /**
+     * The end of the answer to a `history` command. The conversation is named by `with` (the other user) or `group`
+     * (the group's id). `count` messages were returned, and `more` is `true` if further ones exist in that direction.
+     */
     history_end: With & {
         count: number;
         more: boolean;
@@ -351,6 +354,10 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         at: number;
     };
     receipts: Receipts;
+    /**
+     * Answer to the command `group_create`, with only the id of the new group, or to the command `group`, with
+     * its details as well.
+     */
     group: Group | {
         group: string;
     };

@@ -1,7 +1,9 @@
 /** Groups and presence. */
-import type { Group, JsonEvents, Policy, PresenceState, Role, RosterItem } from './events.js';
+import type { CommandFields } from './command-fields.js';
+import type { Answers } from './commands.js';
+import type { Group, Policy, PresenceState, Role, RosterItem } from './events.js';
 /** Runs a command and returns the fields of the event that answers it. */
-export type Ask = <Name extends keyof JsonEvents>(event: Name, command: string, fields: Record<string, unknown>) => Promise<JsonEvents[Name]>;
+export type Ask = <Name extends keyof Answers, Command extends keyof CommandFields>(event: Name, command: Command, fields: CommandFields[Command]) => Promise<Answers[Name]>;
 export interface NewGroup {
     name: string;
     description?: string;

@@ -1,6 +1,7 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 import { type DriverOptions } from './driver.js';
-import type { EncryptionOptions, SendWaits } from './encryption.js';
+import type { SendWaits } from './encryption-events.js';
+import type { EncryptionOptions } from './encryption.js';
 import type { With } from './events.js';
 import type { Remote } from './files/remote.js';
 import type { SearchBatch } from './items.js';

@@ -4,13 +4,15 @@ import { type Handler } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
-import type { ChatSummary, MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
+import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
 import type { Entry } from './events.js';
+import type { Load } from './later-events.js';
 import type { Losses } from './losses.js';
-import { type Load, type NoticeTypes } from './notices.js';
+import { type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
+import { type MessagePointer } from './pointer.js';
 import { type Sending } from './sends.js';
-import { Timeline } from './timeline.js';
+import { Timeline, type TimelineQuestion } from './timeline.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
 import { Webhooks } from './webhooks.js';
 /** A device of a user. */
@@ -25,6 +27,11 @@ export declare class Iris {
     readonly files: Files;
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     readonly webhooks: Webhooks;
+    /** News that needs no confirmation. Later releases add names. */
+    readonly notices: {
+        /** Calls the handler for each notice of that name, until the returned function is called. */
+        on: <Name extends keyof AllNotices>(name: Name, handler: (notice: AllNotices[Name]) => void) => (() => void);
+    };
     /** The user's devices. */
     readonly devices: {
         list: () => Promise<Device[]>;
@@ -65,7 +72,7 @@ export declare class Iris {
     get load(): Load;
     /** Calls the handler for each event of that name, until the returned function is called. */
     on<Name extends EventName>(name: Name, handler: Handler<Name>): () => void;
-    /** Calls the handler for each notice of that name, until the returned function is called. */
+    /** Like `notices.on`, but only for the notices of release 0.3. */
     onNotice<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void;
     /** Iterates over all events from now on. An event counts as processed when the next one is requested. */
     events(): AsyncIterableIterator<NamedEvent>;

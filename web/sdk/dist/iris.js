@@ -33,6 +33,11 @@ export class Iris {
     files;
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     webhooks;
+    /** News that needs no confirmation. Later releases add names. */
+    notices = {
+        /** Calls the handler for each notice of that name, until the returned function is called. */
+        on: (name, handler) => this.#notices.on(name, handler),
+    };
     /** The user's devices. */
     devices = {
         list: async () => (await this.#commands.ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -157,7 +162,7 @@ export class Iris {
     on(name, handler) {
         return this.#emitter.on(name, handler);
     }
-    /** Calls the handler for each notice of that name, until the returned function is called. */
+    /** Like `notices.on`, but only for the notices of release 0.3. */
     onNotice(name, handler) {
         return this.#notices.on(name, handler);
     }

@@ -1,75 +1,26 @@
-/** The items of a timeline, and the answers and notices that carry them. `docs/reference/chat-json.md` has the same names and fields. */
-import type { Change, FileInfo, Flags, MessageReference, With } from './events.js';
-/** A message that a command is about: `from` and `id`, or the `outbox_number` of an unsent one. An {@link Item} or a `message` will do. */
-export type MessagePointer = Partial<Pick<ItemHead, 'from' | 'id' | 'outbox_number' | 'sending'>>;
-/** A part of a text in one style, without its markers. Show it as text, never as markup. */
-export interface Piece {
-    text: string;
-    bold?: true;
-    italic?: true;
-    strike?: true;
-    /** Code within a line. */
-    code?: true;
-    /** A fenced block of code. */
-    block?: true;
-    /** The word behind the opening fence. */
-    language?: string;
-    quote?: true;
-    /** The user whom `text` mentions. */
-    mention?: string;
-}
-/** The message to which a reply refers, as the timeline has it now. */
-export interface Quote {
-    from: string;
-    /** Missing while the message is unsent. */
-    id?: string;
-    /** The key of its item. Missing while the device does not have it. */
-    key?: string;
-    /** `missing`: the device does not have the message, or it has expired. `deleted`: it was deleted. Neither has a text. */
-    state: 'shown' | 'missing' | 'deleted';
-    /** The beginning of its text. */
-    text?: string;
-    /** The same beginning with its styles and mentions. */
-    pieces: Piece[];
-    file?: FileInfo;
-    edited?: true;
-    /** Somebody else than its author may have written the text. */
-    doubtful?: true;
-}
-/** One emoji, and the users who have reacted with it. */
-export interface Reaction {
-    emoji: string;
-    users: string[];
-}
-/** The fields that all items have. */
-export interface ItemHead {
-    /** Opaque. It names the item in its conversation, and stays the same when an unsent message is sent. */
-    key: string;
+/** The items of a timeline, and the answers and notices that carry them. */
+import type { Change, FileInfo, Flags, With } from './events.js';
+/** A conversation as the device has last known it. */
+export type ChatSummary = With & Flags & {
+    /** The title of a group, if the device has seen it. */
+    name?: string;
+    standing: 'member' | 'invited' | 'gone';
+    /** The newest `seq`, also if it has no item. */
+    seq: number;
+    read: number;
+    unread: number;
+    /** The newest item, which may be unsent. */
+    last?: Item;
     conversation: string;
-    from: string;
-    /** By the device's clock while the message is unsent. */
-    sent_at: number;
-    /** Missing while the message is unsent. */
-    seq?: number;
-    id?: string;
-    /** The number of a send of this device. */
-    outbox_number?: number;
-    /** Missing once the server has committed the message. `queued`: it waits for another region. One that fails leaves the timeline. */
-    sending?: 'waiting' | 'queued';
-    encrypted?: true;
-    /** Somebody else than `from` may be the author of the message, or of a change to it. */
-    doubtful?: true;
-    /** The time at which the item disappears. */
-    expires_at?: number;
-}
+};
 /** A text, a file, or both. */
 export interface MessageItem extends ItemHead {
     type: 'message';
     /** With its markers, as it is edited. It is empty for a file without a caption. */
     text: string;
-    pieces: Piece[];
-    mentions: string[];
-    reactions: Reaction[];
+    pieces: Array<Piece>;
+    mentions: Array<string>;
+    reactions: Array<Reaction>;
     reply_to?: Quote;
     file?: FileInfo;
     edited?: true;
@@ -102,9 +53,14 @@ export type Item = MessageItem | (ItemHead & {
     webhook: string;
     text: string;
 })
-/** `from` has added or removed a webhook. */
+/** `from` has added a webhook. */
  | (ItemHead & {
-    type: 'webhook_added' | 'webhook_removed';
+    type: 'webhook_added';
+    webhook: string;
+})
+/** `from` has removed a webhook. */
+ | (ItemHead & {
+    type: 'webhook_removed';
     webhook: string;
 })
 /** `from` has set the timer of disappearing messages, or has turned it off. */
@@ -118,22 +74,104 @@ export type Item = MessageItem | (ItemHead & {
     kind: number;
     bytes: string;
 });
-/** The key of an item, a message, or the first item from a `seq` on. History is fetched until the device has it. */
-export type Position = string | MessageReference | {
-    seq: number;
-};
-/** A part of a timeline: the newest items, or those before, after or around one. */
-export interface TimelineQuestion {
-    /** The key of an item. */
-    before?: string;
-    after?: string;
-    around?: Position;
-    limit?: number;
+/** The fields that all items have. */
+export interface ItemHead {
+    /** Opaque. It names the item in its conversation, and stays the same when an unsent message is sent. */
+    key: string;
+    conversation: string;
+    from: string;
+    /** By the device's clock while the message is unsent. */
+    sent_at: number;
+    /** Missing while the message is unsent. */
+    seq?: number;
+    id?: string;
+    /** The number of a send of this device. */
+    outbox_number?: number;
+    /** Missing once the server has committed the message. `queued`: it waits for another region. One that fails leaves the timeline. */
+    sending?: 'waiting' | 'queued';
+    encrypted?: true;
+    /** Somebody else than `from` may be the author of the message, or of a change to it. */
+    doubtful?: true;
+    /** The time at which the item disappears. */
+    expires_at?: number;
 }
+/** A part of a text in one style, without its markers. Show it as text, never as markup. */
+export interface Piece {
+    text: string;
+    bold?: true;
+    italic?: true;
+    strike?: true;
+    /** Code within a line. */
+    code?: true;
+    /** A fenced block of code. */
+    block?: true;
+    /** The word behind the opening fence. */
+    language?: string;
+    quote?: true;
+    /** The user whom `text` mentions. */
+    mention?: string;
+}
+/** The message to which a reply refers, as the timeline has it now. */
+export interface Quote {
+    from: string;
+    /** Missing while the message is unsent. */
+    id?: string;
+    /** The key of its item. Missing while the device does not have it. */
+    key?: string;
+    /** `missing`: the device does not have the message, or it has expired. `deleted`: it was deleted. Neither has a text. */
+    state: 'shown' | 'missing' | 'deleted';
+    /** The beginning of its text. */
+    text?: string;
+    /** The same beginning with its styles and mentions. */
+    pieces: Array<Piece>;
+    file?: FileInfo;
+    edited?: true;
+    /** Somebody else than its author may have written the text. */
+    doubtful?: true;
+}
+/** One emoji, and the users who have reacted with it. */
+export interface Reaction {
+    emoji: string;
+    users: Array<string>;
+}
+/** Progress of fetching the history of a conversation. */
+export type Fetching = With & {
+    /** Number of older messages that the device lacks, at most. 0: it has the whole history. */
+    left: number;
+    conversation: string;
+};
+/** An edit, a reaction, a deletion or a timer of another user or device. */
+export type MessageChange = With & {
+    from: string;
+    id: string;
+    seq: number;
+    sent_at: number;
+    conversation: string;
+};
+/** The next results of a search, the newest first. */
+export interface SearchBatch {
+    hits: Array<Hit>;
+    /** Further batches follow. */
+    more: boolean;
+    /** The device lacks history from before this time, which was not searched. Null if it has everything. */
+    since: number | null;
+}
+/** An item that a search has found, and its conversation. */
+export type Hit = With & {
+    item: Item;
+    conversation: string;
+};
+/** Changes of a timeline. */
+export type TimelineChanged = With & {
+    /** Keys of items that are new or have changed. Quotes can change without being named, so read again what is shown. */
+    keys: Array<string>;
+    /** Keys of items that are gone. */
+    gone: Array<string>;
+    conversation: string;
+};
 /** Neighbouring items of a conversation, the oldest first. Unsent messages are the newest. */
 export type TimelinePage = With & {
-    conversation: string;
-    items: Item[];
+    items: Array<Item>;
     /** The key of the item that `around` names. While the device lacks that item, the page has the newest ones. */
     anchor?: string;
     /** There are older items, on the device or on the server. */
@@ -145,53 +183,6 @@ export type TimelinePage = With & {
     last_seq: number;
     /** The device lacks a part of what was asked for, and fetches it. A notice follows. */
     fetching: boolean;
-};
-/** An item that a search has found, and its conversation. */
-export type Hit = With & {
     conversation: string;
-    item: Item;
-};
-/** A conversation as the device has last known it. */
-export type ChatSummary = With & Flags & {
-    conversation: string;
-    /** The title of a group, if the device has seen it. */
-    name?: string;
-    standing: 'member' | 'invited' | 'gone';
-    /** The newest `seq`, also if it has no item. */
-    seq: number;
-    read: number;
-    unread: number;
-    /** The newest item, which may be unsent. */
-    last?: Item;
-};
-/** The next results of a search, the newest first. */
-export interface SearchBatch {
-    hits: Hit[];
-    /** Further batches follow. */
-    more: boolean;
-    /** The device lacks history from before this time, which was not searched. Null if it has everything. */
-    since: number | null;
-}
-/** Changes of a timeline. */
-export type TimelineChanged = With & {
-    conversation: string;
-    /** Keys of items that are new or have changed. Quotes can change without being named, so read again what is shown. */
-    keys: string[];
-    /** Keys of items that are gone. */
-    gone: string[];
-};
-/** An edit, a reaction, a deletion or a timer of another user or device. */
-export type MessageChange = With & {
-    conversation: string;
-    from: string;
-    id: string;
-    seq: number;
-    sent_at: number;
-};
-/** Progress of fetching the history of a conversation. */
-export type Fetching = With & {
-    conversation: string;
-    /** Number of older messages that the device lacks, at most. 0: it has the whole history. */
-    left: number;
 };
 export {};

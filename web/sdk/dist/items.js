@@ -1,2 +1,2 @@
-/** The items of a timeline, and the answers and notices that carry them. `docs/reference/chat-json.md` has the same names and fields. */
+// Generated from `crates/client-json`. Do not edit; run `UPDATE_TYPESCRIPT=1 cargo test -p iris-client-json typescript`.
 export {};

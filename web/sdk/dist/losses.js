@@ -1,2 +1,2 @@
-/** What a restore of the server has lost. The device repeats its own messages and removals, and reports the rest. */
+// Generated from `crates/client-json`. Do not edit; run `UPDATE_TYPESCRIPT=1 cargo test -p iris-client-json typescript`.
 export {};

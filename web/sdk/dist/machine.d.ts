@@ -1,17 +1,14 @@
 /**
- * The client's rules, compiled from Rust, and the types of what goes in and out.
- *
- * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
- * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
+ * The client's rules, compiled from Rust. The types of what comes out are generated: `outputs.ts`, around the events.
+ * `tests/samples.ts` has real outputs, and fails to compile if they do not have these types.
  */
-import type { EncryptionOptions, SendWaits } from './encryption.js';
-import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
-import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
+import type { SendWaits } from './encryption-events.js';
+import type { EncryptionOptions } from './encryption.js';
+import type { Failed, JsonEvent, Refusal, Sent, Taken, Target } from './events.js';
+import type { LaterAnswers, MachineNotices } from './later-events.js';
 import type { Losses } from './losses.js';
-import type { CannotRead } from './notices.js';
-import { type Scan, type TableChange } from './table.js';
-import type { Outgoing } from './types.js';
-import type { Webhook, WebhookEntry } from './webhooks.js';
+import type { Erased, Mark, Output, Restored, StoreOperation, Undelivered } from './outputs.js';
+export type * from './outputs.js';
 /** Kept with a send. */
 export interface SendReference {
     /** Names the send for its tab, so that a send that is asked for twice is still sent once. */
@@ -23,48 +20,18 @@ export interface SendReference {
 export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & {
     name: 'old_server';
 };
-/** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
-export interface LaterAnswers {
-    timeline: TimelinePage;
-    found: SearchBatch;
-    chats: {
-        items: ChatSummary[];
-    };
+/** Each event of `Events` as an object with one key, its name. */
+type OneOf<Events> = {
+    [Name in keyof Events]: Pick<Events, Name>;
+}[keyof Events];
+export type MachineEvent = JsonEvent<SendReference> | OneOf<LaterAnswers & MachineNotices> | {
+    send_waits: OldServerWaits;
+}
+/** The host makes this answer from the output `ticket`. */
+ | {
     file_ticket: {
         ticket: string;
     };
-    webhooks: {
-        items: Webhook[];
-        url?: string;
-    };
-    /** These three come among the entries of a history. */
-    notice: WebhookEntry;
-    webhook_added: WebhookEntry;
-    webhook_removed: WebhookEntry;
-}
-export type MachineEvent = JsonEvent<SendReference> | {
-    [Name in keyof LaterAnswers]: Pick<LaterAnswers, Name>;
-}[keyof LaterAnswers] | {
-    send_waits: OldServerWaits;
-} | {
-    cannot_read: CannotRead;
-};
-/** The fields of a command without its conversation, and its name unless that is `send`. */
-export type Given = Pick<Outgoing, 'command' | 'text' | 'reply_to' | 'file' | 'message' | 'emoji' | 'seconds'>;
-/** An unsettled send. */
-export type Unsent = Target & Content & {
-    number: number;
-    /** Null until the first attempt. */
-    id: string | null;
-    id_given: boolean;
-    durability?: Durability;
-    /** The server has the message, which waits for another region. */
-    queued?: true;
-    /** The command that has made a message whose `kind` and `bytes` only the machine understands. */
-    given?: Given;
-    /** Opaque. */
-    raw?: string;
-    ref?: SendReference;
 };
 /** The outcome of a send, as an event. */
 export type Outcome = {
@@ -80,32 +47,11 @@ export type Outcome = {
         ref?: SendReference;
     };
 };
-export interface Settled {
-    number: number;
-    event: Outcome;
-}
-/** An entry that the application has not processed. */
-export interface Undelivered {
-    offset: number;
-    event: MachineEvent;
-}
-/** Stores hexadecimal `bytes` under a name, or deletes the name. */
-export interface KeyOperation {
+export type KeyOperation = Extract<StoreOperation, {
     type: 'put_keys';
-    name: string;
-    bytes: string | null;
-}
+}>;
 /** Identifies a message without its `seq`, which can change when the server is restored. */
-export interface MessageName {
-    conversation: string;
-    id: string;
-    from: string;
-}
-/** A message that was deleted or has expired, and the id of its file. Another message, or none, may be at `seq`. */
-export interface Erased extends MessageName {
-    seq: number;
-    file: string | null;
-}
+export type MessageName = Pick<Erased, 'conversation' | 'id' | 'from'>;
 /** The findings of a transaction: messages that the database had before the server was restored, and the results of reads. */
 export interface Recognised {
     /** Offsets of those that have come again, ascending. */
@@ -117,138 +63,13 @@ export interface Recognised {
     /** The events of each `read_messages`. */
     messages: MachineEvent[][];
 }
-export type StoreOperation = KeyOperation | TableChange | Scan
-/** Reads the first `limit` messages behind a conversation and `seq`. */
- | {
-    type: 'read_messages';
-    after: [string, number] | null;
-    limit: number;
-} | {
-    type: 'erase';
-    messages: Erased[];
-} | {
-    type: 'put_unsent';
-    unsent: Unsent;
-} | {
-    type: 'settle';
-    settled: Settled;
-} | {
-    type: 'drop_settled';
-    number: number;
-} | {
-    type: 'put_sent';
-    event: MachineEvent;
-} | ({
-    type: 'put_received';
-} & Undelivered)
-/** Replaces a message that waited for its keys. */
- | {
-    type: 'put_decrypted';
-    event: MachineEvent;
-} | {
-    type: 'set_shown';
-    offset: number;
-}
-/** `fingerprint` distinguishes the entry from another one at the same offset. Null if it is unknown. */
- | {
-    type: 'set_cursor';
-    offset: number;
-    fingerprint: number | null;
-}
-/** The server was restored to an earlier state. */
- | {
-    type: 'start_over';
-    at: number;
-}
-/** Looks for a decrypted message that a `start_over` has kept. */
- | ({
-    type: 'find_kept';
-} & MessageName) | {
-    type: 'put_read_mark';
-    target: With;
-    up_to: number;
-} | {
-    type: 'drop_read_mark';
-    target: With;
-};
-/** Contents of the database when the machine starts. */
-export interface Restored {
-    cursor: number;
-    fingerprint: number | null;
-    /** Offset of the last `start_over`. 0: none. */
-    base: number;
-    last_number: number;
-    unsent: Unsent[];
-    settled: Settled[];
-    undelivered: Undelivered[];
-    targets: [string, With][];
-    read_marks: [With, number][];
-    /** Names and hexadecimal bytes. */
-    keys: [string, string][];
-}
-/** Events that the application has processed. */
-export type Mark = {
-    type: 'entries';
-    offset: number;
-} | {
-    type: 'send';
-    number: number;
-} | {
-    type: 'query';
-    number: number;
-} | {
-    type: 'decrypted';
-    number: number;
-};
-/** Events for the application. `answer` names the question that they answer. */
-export interface EventsOutput {
+export type EventsOutput = Extract<Output, {
     type: 'events';
-    events: MachineEvent[];
-    answer: {
-        query: number;
-        is_complete: boolean;
-    } | null;
-    /** Passed to `handled` when the application has processed all of the events. */
-    mark: Mark | null;
-}
+}>;
 /** What the machine reports, in contrast to what is to be done. */
-export type Report = EventsOutput
-/** A message is in the local database. */
- | {
-    type: 'stored';
-    number: number;
-}
-/** The server has the message, which waits for another region. */
- | {
-    type: 'queued';
-    number: number;
-}
-/** The answer to the command `file_ticket`. */
- | {
-    type: 'ticket';
-    query: number;
-    ticket: string;
-}
-/** The login or the connection was refused. The machine tries again by itself. */
- | {
-    type: 'refused';
-    error: Refusal;
-}
-/** The server refused the device for good. */
- | {
-    type: 'stopped';
-    error: Refusal;
-};
-export type Output = {
-    type: 'connect';
-    at: number;
-} | {
-    type: 'disconnect';
-} | {
-    type: 'store';
-    token: number;
-    operations: StoreOperation[];
-} | Report;
+export type Report = Exclude<Output, {
+    type: 'connect' | 'disconnect' | 'store';
+}>;
 /** A command of `docs/reference/chat-json.md`: its name and fields, and `ref` beside it. */
 export type Command = Record<string, unknown>;
 /** Number of the send or the question, or the reason why the command was refused. */

@@ -1,8 +1,6 @@
 /**
- * The client's rules, compiled from Rust, and the types of what goes in and out.
- *
- * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
- * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
+ * The client's rules, compiled from Rust. The types of what comes out are generated: `outputs.ts`, around the events.
+ * `tests/samples.ts` has real outputs, and fails to compile if they do not have these types.
  */
 import { IrisError } from './error.js';
 import { joinScans } from './table.js';

@@ -1,29 +1,12 @@
 /**
- * News for which the events of earlier releases have no name. Later releases add names here, and none to `Events`, so that
+ * News for which the events of earlier releases have no name. Later releases add notices, and nothing to `Events`, so that
  * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
  */
+import { MACHINE_NOTICES } from './later-events.js';
+const NAMES = [...MACHINE_NOTICES, 'transfer'];
 /** The handlers of notices. */
 export class Notices {
-    #handlers = {
-        keys_changed: new Set(),
-        cannot_read: new Set(),
-        lost: new Set(),
-        brought_back: new Set(),
-        loss_ended: new Set(),
-        repeated: new Set(),
-        load: new Set(),
-        timeline_changed: new Set(),
-        timeline_stale: new Set(),
-        edited: new Set(),
-        reaction: new Set(),
-        deleted: new Set(),
-        timer: new Set(),
-        fetching: new Set(),
-        transfer: new Set(),
-        notice: new Set(),
-        webhook_added: new Set(),
-        webhook_removed: new Set(),
-    };
+    #handlers = Object.fromEntries(NAMES.map((name) => [name, new Set()]));
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {
         this.#handlers[name].add(handler);

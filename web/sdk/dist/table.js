@@ -1,4 +1,4 @@
-/** The timeline's table. Only the machine knows what its rows mean: `crates/client-web/src/table.rs` has their layout. */
+/** The timeline's table. Only the machine knows what its rows mean: `crates/client-json/src/machine/table.rs` has their layout. */
 import { bytesOf } from './bytes.js';
 import { answer } from './requests.js';
 export function changeTable(table, change) {

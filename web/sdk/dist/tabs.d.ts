@@ -8,7 +8,7 @@
  * tab that waits.
  */
 import { type Calls, type HostOptions } from './host.js';
-import type { Load } from './notices.js';
+import type { Load } from './later-events.js';
 import { type NamedEvent, type State } from './types.js';
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
     /** The browser's locks. Without them this is the only tab. */

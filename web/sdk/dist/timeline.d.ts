@@ -1,7 +1,19 @@
 /** A window on the timeline of a conversation, which keeps itself up to date. */
 import { type PlainError } from './error.js';
-import type { With } from './events.js';
-import type { Position, TimelinePage, TimelineQuestion } from './items.js';
+import type { MessageReference, With } from './events.js';
+import type { TimelinePage } from './items.js';
+/** The key of an item, a message, or the first item from a `seq` on. History is fetched until the device has it. */
+export type Position = string | MessageReference | {
+    seq: number;
+};
+/** A part of a timeline: the newest items, or those before, after or around one. */
+export interface TimelineQuestion {
+    /** The key of an item. */
+    before?: string;
+    after?: string;
+    around?: Position;
+    limit?: number;
+}
 /** The content of a window. It is never changed, only replaced, and items that have not changed stay the same objects. */
 export interface TimelineState extends Pick<TimelinePage, 'items' | 'anchor' | 'has_older' | 'has_newer' | 'timer' | 'last_seq' | 'fetching'> {
     /** The device's database has not answered yet. */

@@ -1,7 +1,7 @@
 /** Uploads and downloads, as applications see them. */
 import type { PlainError } from './error.js';
 import type { Target } from './events.js';
-import type { MessagePointer } from './items.js';
+import type { MessagePointer } from './pointer.js';
 /** A file to send, and its message. */
 export type NewFile = Target & {
     /** Its bytes are sent as they are. `iris.files.withoutMetadata` removes the location from a picture or video. */

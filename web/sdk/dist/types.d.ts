@@ -1,11 +1,12 @@
 /** What applications see beside the events of `docs/reference/chat-json.md`. */
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
-import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
+import type { EncryptionEvents, EncryptionStatus } from './encryption-events.js';
 import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
-import type { MessagePointer } from './items.js';
+import type { MessagePointer } from './pointer.js';
 import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
-export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionOptions, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption.js';
+export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption-events.js';
+export type { EncryptionOptions } from './encryption.js';
 export type { Change, Content, Device, Durability, Entry, Failed, FileInfo, Flags, Group, Last, Marks, Member, Message, MessageReference, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
 /** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
 type Send = Target & Content & {

@@ -1,31 +1,7 @@
-/** Incoming webhooks of groups, and what they post. */
+/** Incoming webhooks of groups. */
 import { type Commands } from './commands.js';
 import type { Call } from './host.js';
-export interface Webhook {
-    name: string;
-    added_by: string;
-    added_at: number;
-}
-/** The fields that a notice has in common with a change of the webhooks. */
-export interface WebhookEntry {
-    id: string;
-    conversation: string;
-    seq: number;
-    group: string;
-    group_name?: string;
-    /** The name of the webhook. */
-    webhook: string;
-    sent_at: number;
-}
-/** A text that was posted to a webhook. It is not end-to-end encrypted, and the server could have made it up. */
-export interface WebhookNotice extends WebhookEntry {
-    text: string;
-    expires_at?: number;
-}
-/** The admin `by` has added or removed a webhook. */
-export interface WebhookChange extends WebhookEntry {
-    by: string;
-}
+import type { Webhook } from './later-events.js';
 /** The incoming webhooks of groups. Members list them, and admins change them. */
 export declare class Webhooks {
     #private;

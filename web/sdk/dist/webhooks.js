@@ -1,4 +1,4 @@
-/** Incoming webhooks of groups, and what they post. */
+/** Incoming webhooks of groups. */
 import { fieldsOf } from './commands.js';
 const SECRET_BYTES = 32;
 /** The incoming webhooks of groups. Members list them, and admins change them. */

@@ -20,7 +20,7 @@ import type { Entry, PresenceState } from './events.js';
 import type { Load } from './later-events.js';
 import type { Losses } from './losses.js';
 import { loadMachine } from './machine.js';
-import { Notices, type NoticeTypes } from './notices.js';
+import { Notices, type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer, pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
@@ -57,6 +57,11 @@ export class Iris {
   readonly files: Files;
   /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
   readonly webhooks: Webhooks;
+  /** News that needs no confirmation. Later releases add names. */
+  readonly notices = {
+    /** Calls the handler for each notice of that name, until the returned function is called. */
+    on: <Name extends keyof AllNotices>(name: Name, handler: (notice: AllNotices[Name]) => void): (() => void) => this.#notices.on(name, handler),
+  };
   /** The user's devices. */
   readonly devices = {
     list: async (): Promise<Device[]> => (await this.#commands.ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -200,7 +205,7 @@ export class Iris {
     return this.#emitter.on(name, handler);
   }
 
-  /** Calls the handler for each notice of that name, until the returned function is called. */
+  /** Like `notices.on`, but only for the notices of release 0.3. */
   onNotice<Name extends keyof NoticeTypes>(name: Name, handler: (notice: NoticeTypes[Name]) => void): () => void {
     return this.#notices.on(name, handler);
   }

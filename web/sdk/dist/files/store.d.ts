@@ -5,7 +5,7 @@
  */
 import { type PlainError } from '../error.js';
 import type { FileInfo, Target } from '../events.js';
-import type { MessagePointer } from '../items.js';
+import type { MessagePointer } from '../pointer.js';
 import type { Sealed } from './cipher.js';
 /** `parts` has bytes by id and number, `copies` a {@link Copy} for each id in `parts`, and `uploads` an {@link Upload} by id. */
 export declare const FILE_STORES: readonly ['parts', 'copies', 'uploads'];

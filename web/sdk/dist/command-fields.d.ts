@@ -1,0 +1,265 @@
+/** The commands of `docs/reference/chat-json.md`. */
+import type { Durability, FileInfo, Policy, Role } from './events.js';
+/** The fields of each command. The machine checks which of them go together. */
+export interface CommandFields {
+    send: {
+        to?: string | undefined;
+        group?: string | undefined;
+        text?: string | undefined;
+        kind?: number | undefined;
+        bytes?: string | undefined;
+        id?: string | undefined;
+        durability?: Durability | undefined;
+        reply_to?: Pointer | undefined;
+        file?: FileInfo | undefined;
+    };
+    history: {
+        with?: string | undefined;
+        group?: string | undefined;
+        limit: number;
+        before?: number | undefined;
+        after?: number | undefined;
+    };
+    conversations: {
+        limit?: number | undefined;
+        after?: string | undefined;
+    };
+    read: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        seq: number;
+    };
+    receipts: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        seq: number;
+    };
+    flag: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        mute?: boolean | undefined;
+        mute_mentions?: boolean | undefined;
+        pin?: boolean | undefined;
+        archive?: boolean | undefined;
+    };
+    typing: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        on: boolean;
+    };
+    group_create: {
+        name: string;
+        description?: string | undefined;
+        members?: Array<string> | undefined;
+        policy?: Policy | Policy[] | undefined;
+    };
+    group: {
+        group: string;
+    };
+    group_invite: {
+        group: string;
+        user: string;
+    };
+    group_add: {
+        group: string;
+        user: string;
+    };
+    group_remove: {
+        group: string;
+        user: string;
+    };
+    group_accept: {
+        group: string;
+    };
+    group_leave: {
+        group: string;
+    };
+    group_rename: {
+        group: string;
+        name: string;
+    };
+    group_describe: {
+        group: string;
+        description: string;
+    };
+    group_role: {
+        group: string;
+        user: string;
+        role: Role;
+    };
+    group_policy: {
+        group: string;
+        policy: Policy | Policy[];
+    };
+    roster: {
+        group: string;
+        limit?: number | undefined;
+        after?: string | undefined;
+    };
+    block: {
+        user: string;
+    };
+    unblock: {
+        user: string;
+    };
+    presence: {
+        users: Array<string>;
+        group?: string | undefined;
+        watch?: boolean | undefined;
+    };
+    settings: {
+        read_receipts?: boolean | undefined;
+        last_seen?: 'everybody' | 'contacts' | 'nobody' | undefined;
+        typing?: boolean | undefined;
+    };
+    devices: Record<string, never>;
+    device_rename: {
+        device: string;
+        name: string;
+    };
+    device_revoke: {
+        device: string;
+    };
+    losses: Record<string, never>;
+    send_again: {
+        outbox_number: number;
+    };
+    discard_lost: {
+        outbox_number: number;
+    };
+    encryption: Record<string, never>;
+    device_keys: Record<string, never>;
+    device_approve: {
+        code: string;
+    };
+    device_refuse: {
+        device: string;
+    };
+    device_remove: {
+        device: string;
+        lost?: boolean | undefined;
+    };
+    recovery_create: {
+        current?: string | undefined;
+        key?: string | undefined;
+    };
+    recover: {
+        key: string;
+    };
+    approval_request: Record<string, never>;
+    identity_reset: Record<string, never>;
+    contact: {
+        user: string;
+    };
+    contact_compared: {
+        user: string;
+        safety_number: string;
+        on: boolean;
+    };
+    contact_accept: {
+        user: string;
+    };
+    strict: {
+        on?: boolean | undefined;
+    };
+    conversation_encryption: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+    };
+    allow_plain: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        on: boolean;
+    };
+    group_admit: {
+        group: string;
+        user: string;
+    };
+    edit: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        message: Pointer;
+        text: string;
+    };
+    react: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        message: Pointer;
+        emoji: Array<string>;
+    };
+    delete: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        message: Pointer;
+    };
+    timer: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        seconds: number | null;
+    };
+    timeline: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        before?: string | undefined;
+        after?: string | undefined;
+        around?: string | Pointer | {
+            seq: number;
+        } | undefined;
+        limit?: number | undefined;
+    };
+    search: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        text: string;
+        limit?: number | undefined;
+    };
+    chats: Record<string, never>;
+    fetch_history: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+    };
+    webhooks: {
+        group: string;
+    };
+    webhook_add: {
+        group: string;
+        name: string;
+    };
+    webhook_remove: {
+        group: string;
+        name: string;
+    };
+    download: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        message: Pointer;
+        path: string;
+    };
+    cancel: {
+        transfer: number;
+    };
+    handled: {
+        number: number;
+    };
+    quit: Record<string, never>;
+}
+/** The fields that name a message: `from` and `id`, or the `outbox_number` of an unsent one. */
+export interface Pointer {
+    from?: string;
+    id?: string;
+    outbox_number?: number;
+}

@@ -1,0 +1,101 @@
+/** The answers and notices that are in no released union of events, and can grow. */
+import type { CannotRead, KeysChanged } from './encryption-events.js';
+import type { MessageReference } from './events.js';
+import type { ChatSummary, Fetching, MessageChange, SearchBatch, TimelineChanged, TimelinePage } from './items.js';
+import type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
+/** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
+export interface LaterAnswers {
+    strict: {
+        on: boolean;
+    };
+    losses: Losses;
+    timeline: TimelinePage;
+    found: SearchBatch;
+    chats: {
+        items: Array<ChatSummary>;
+    };
+    webhooks: {
+        group: string;
+        items: Array<Webhook>;
+        /** The URL of a webhook that was just added. */
+        url?: string;
+    };
+}
+/** The notices of the machine, by name. */
+export interface MachineNotices {
+    /** Comes when the list changes, and with each answer to `conversation_encryption` unless it is empty. */
+    keys_changed: KeysChanged;
+    /** A restore of the server has lost a message, and this device does not repeat it. It stays among the `losses`. */
+    lost: Lost;
+    /** A restore has undone a removal or a departure. It stays among the `losses`. */
+    brought_back: BroughtBack;
+    /** Something has left the `losses`. */
+    loss_ended: LossEnded;
+    /** No `message` announces this message again. The device has it stored. */
+    repeated: Repeated;
+    /** This device is about to encrypt for users who cannot read that. Comes once for each start and set of users. */
+    cannot_read: CannotRead;
+    /** The overload level has changed. */
+    load: Load;
+    /** Items of a timeline are new, changed or gone. */
+    timeline_changed: TimelineChanged;
+    /** Any timeline may have changed. */
+    timeline_stale: Record<string, never>;
+    /** A page of history was fetched. */
+    fetching: Fetching;
+    edited: MessageChange & {
+        message: MessageReference;
+        text: string;
+    };
+    /** `emoji` are now all reactions of `from` to the message. */
+    reaction: MessageChange & {
+        message: MessageReference;
+        emoji: Array<string>;
+    };
+    deleted: MessageChange & {
+        message: MessageReference;
+    };
+    timer: MessageChange & {
+        seconds: number | null;
+    };
+    /** A webhook has posted to a group. No `message` announces it, and only the timeline keeps it. */
+    notice: WebhookNotice;
+    webhook_added: WebhookChange;
+    webhook_removed: WebhookChange;
+}
+export declare const MACHINE_NOTICES: readonly (keyof MachineNotices)[];
+/**
+ * The server's overload level: 0 without overload and without a connection, and at most 5 so far. From 1, typing notices are
+ * not sent. From 2, watched users are reported like those who show nothing, until the level falls.
+ */
+export interface Load {
+    level: number;
+    /** True from level 4: answers and messages may take long, so tell the user. The client repeats all requests by itself. */
+    busy: boolean;
+}
+/** An incoming webhook of a group. */
+export interface Webhook {
+    name: string;
+    added_by: string;
+    added_at: number;
+}
+/** The admin `by` has added or removed a webhook. */
+export interface WebhookChange extends WebhookEntry {
+    by: string;
+}
+/** The fields that a notice has in common with a change of the webhooks. */
+export interface WebhookEntry {
+    id: string;
+    conversation: string;
+    seq: number;
+    group: string;
+    group_name?: string;
+    /** The name of the webhook. */
+    webhook: string;
+    sent_at: number;
+}
+/** A text that was posted to a webhook. It is not end-to-end encrypted, and the server could have made it up. */
+export interface WebhookNotice extends WebhookEntry {
+    text: string;
+    expires_at?: number;
+}

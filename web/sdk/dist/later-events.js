@@ -1,0 +1,20 @@
+// Generated from `crates/client-json`. Do not edit; run `UPDATE_TYPESCRIPT=1 cargo test -p iris-client-json typescript`.
+export const MACHINE_NOTICES = [
+    'keys_changed',
+    'lost',
+    'brought_back',
+    'loss_ended',
+    'repeated',
+    'cannot_read',
+    'load',
+    'timeline_changed',
+    'timeline_stale',
+    'fetching',
+    'edited',
+    'reaction',
+    'deleted',
+    'timer',
+    'notice',
+    'webhook_added',
+    'webhook_removed',
+];
