@@ -40,7 +40,7 @@
 //!
 //! # Example
 //!
-//! A new device begins by asking for its own user's device list:
+//! A new device begins by reading the values that its user's devices share through the server:
 //!
 //! ```
 //! use iris_client_base::{MemoryOutputs, Now, ServerClock, StoredKeys};
@@ -64,7 +64,7 @@
 //!
 //! let mut requests = Vec::new();
 //! keys.send_due(now.monotonic, &outputs, |_ticket, request| requests.push(request.name()));
-//! assert!(requests.contains(&"read_device_list")); // `Keys::answered` takes the answer, with its ticket.
+//! assert_eq!(requests, ["read_shared_values"]); // `Keys::answered` takes the answer, with its ticket.
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!

@@ -28,6 +28,7 @@ async fn result_of_message(events: &mut Events) -> Event {
 
 /// Starts a device that encrypts, and waits until it has its keys.
 async fn encrypting(served: &Served, name: &str) -> (Client, Events) {
+    served.has_session(name, "laptop");
     let encryption = Encryption::EndToEnd(EncryptionConfig::default());
     let options = Options { encryption, ..served.options(name, "laptop") };
     let (client, mut events) = Client::connect(options).await.unwrap();

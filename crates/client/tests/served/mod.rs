@@ -94,6 +94,11 @@ impl Served {
         });
     }
 
+    /// Gives a device a session. The server hands out only the prekeys of devices that have one.
+    pub(crate) fn has_session(&self, name: &str, device: &str) {
+        self.domain.lock().unwrap().keys_of(&user(name)).sessions.insert(DeviceId::new(device).unwrap());
+    }
+
     pub(crate) fn state_dir(&self, name: &str, device: &str) -> PathBuf {
         self.dir.path().join(format!("{name}-{device}"))
     }
