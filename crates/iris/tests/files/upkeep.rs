@@ -212,6 +212,8 @@ fn status_says_that_the_backups_lack_the_bucket() {
     fs::create_dir(&scheduled).unwrap();
     let section = format!("{}[backup]\ndirectory = {scheduled:?}\nfiles = false\n", bucket.section());
     let site = Site::new(folder.path(), &section, &[20]);
+    // The server makes one backup at a time, and the scheduled one begins at its start.
+    wait_for_metric(pages_of(&site.server), "iris_backup_age_seconds", |_| true);
     site.expect("backup --to BACKUPS", 0, "are not copied");
     assert!(!Path::new(&site.backups).join("files").exists());
     wait_until(|| site.run("admin status").1.contains("the backups lack the files"));
