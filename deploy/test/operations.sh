@@ -118,8 +118,11 @@ eventually logged 'has the data as version 0.0.1 left them'
 send 'after the upgrade'
 
 inside 'head -c $(($(df --output=avail -B1 / | tail -n 1) - 20000000)) /dev/zero >/var/cache/apt/archives/large.deb'
+# The server looks at the room for messages and at that for files apart, each once a second.
 eventually ready 'ready, but the disk is nearly full.*'
+eventually ready '.*the disk for files is nearly full.*'
 documented 'Disk full 1'
+eventually fails ready '.*nearly full.*'
 eventually ready
 send 'after the full disk'
 
