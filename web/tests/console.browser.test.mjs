@@ -277,7 +277,7 @@ test('the quotas for files refuse a file with their reason, and hold up no text'
   };
   const attach = async (name) => {
     await chat.setInputFiles('.composer input[type=file]', { name, mimeType: 'text/plain', buffer: Buffer.alloc(1_500_000, name) });
-    await chat.getByLabel('Caption').press('Enter');
+    await chat.getByRole('textbox', { name: 'Caption' }).press('Enter');
   };
   await setLimits('', '1');
   await attach('first.txt');
@@ -380,7 +380,7 @@ test('an administrator sees whose files take the room, and frees it, but not tha
   for (const [sender, to, bytes] of [[owner, 'fabian', 9_000], [page, 'frieda', 3_000_000]]) {
     await openChat(sender, to);
     await sender.setInputFiles('.composer input[type=file]', { name: `for-${to}.bin`, mimeType: 'application/octet-stream', buffer: Buffer.alloc(bytes) });
-    await sender.getByLabel('Caption').press('Enter');
+    await sender.getByRole('textbox', { name: 'Caption' }).press('Enter');
   }
   await page.getByRole('button', { name: 'Save for-fabian.bin' }).waitFor();
   await owner.getByRole('button', { name: 'Save for-frieda.bin' }).waitFor();

@@ -34,7 +34,7 @@ async function send(page, files, { asFile = false, caption = '' } = {}) {
   await page.setInputFiles(PICKER, files);
   await page.getByLabel('Caption').fill(caption);
   if (asFile) await page.getByLabel('Send as file').check();
-  await page.getByLabel('Caption').press('Enter');
+  await page.getByRole('textbox', { name: 'Caption' }).press('Enter');
   await page.waitForSelector('.offered', { state: 'detached' });
 }
 
@@ -176,7 +176,7 @@ test('a pasted and a dropped picture are shown first, and axe finds nothing', LI
     await sender.locator(FIELD).evaluate(give, [event, bytes]);
     await sender.waitForSelector('.offered img');
     found.push(...(await faults(sender, 'dialog')));
-    await sender.getByLabel('Caption').press('Enter');
+    await sender.getByRole('textbox', { name: 'Caption' }).press('Enter');
     await reader.getByLabel(`Open the picture ${event}.png`).waitFor();
   }
   await send(sender, { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
@@ -218,7 +218,7 @@ test('a file that is too large says so and holds up no other', LIMIT, async (t) 
   for (const path of paths) writeFileSync(path, 'x');
   truncateSync(paths[0], 100 * 2 ** 20 + 1);
   await sender.setInputFiles(PICKER, paths);
-  await sender.getByLabel('Caption').press('Enter');
+  await sender.getByRole('textbox', { name: 'Caption' }).press('Enter');
   await saveButton(reader, 'small.bin').waitFor();
   assert.match(await sender.innerText('.offered'), /large\.bin.*up to 100 MiB/s);
 });
@@ -254,7 +254,7 @@ test('a browser whose canvas gives noise sends the original pixels without the l
   const buffer = await drawPicture(reader, 60, 40, 'image/png');
   await sender.setInputFiles(PICKER, { name: 'screen.png', mimeType: 'image/png', buffer });
   await sender.getByText('arrives as a file to save').waitFor();
-  await sender.getByLabel('Caption').press('Enter');
+  await sender.getByRole('textbox', { name: 'Caption' }).press('Enter');
   assert.deepEqual((await saved(reader, saveButton(reader, 'screen.png'))).bytes, buffer);
   await send(sender, { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: asTurnedPhoto(await drawPicture(reader, 60, 40, 'image/jpeg')) });
   assert.ok(!(await saved(reader, saveButton(reader, 'photo.jpg'))).bytes.includes(LOCATION));
