@@ -18,6 +18,8 @@ const SEEDS: u64 = 1_000;
 const FIRST: u64 = 1_000_000;
 /// First seed of the worlds with replies, edits, reactions and deletions.
 const CONTENT_FROM: &str = "900000000000000000";
+/// The switches of the swarm with which seeds still fail. `docs/internals/testing.md` says how.
+const FAILING_SWITCHES: &str = "resets,fresh-starts,take-overs,lost-devices,restores";
 const LIMIT: Limit = Limit::Processor(Duration::from_secs(2_400));
 
 /// Runs the seeds that belong to the checked-out commit.
@@ -49,6 +51,7 @@ pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
         &[
             &["--planted"],
             &["--encryption", "--planted"],
+            &["--swarm", "--without", FAILING_SWITCHES, "--planted"],
             &["--regions", "--planted"],
             &["--gateways", "--planted"],
             &["--overload", "--planted"],
@@ -64,6 +67,7 @@ pub(crate) fn determinism(root: &Path, tier: Tier) -> Result<Outcome> {
         &[
             &["--determinism", "--seeds", tier.choose("10", "100")],
             &["--determinism", "--encryption", "--seeds", tier.choose("1", "5")],
+            &["--determinism", "--swarm", "--seeds", tier.choose("2", "10")],
         ],
     )
 }
@@ -80,6 +84,12 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
             &["--encryption", "--hostile", "--seeds", tier.choose("4", "40")],
         ],
     )
+}
+
+/// Runs the swarm. In the full tier each pair of switches has to act together.
+pub(crate) fn swarm(root: &Path, tier: Tier) -> Result<Outcome> {
+    let size: &[&str] = tier.choose(&["--seeds", "30"], &["--seeds", "300", "--all-pairs"]);
+    simulate(root, &[&["--swarm", "--without", FAILING_SWITCHES], size].concat())
 }
 
 /// Runs worlds with several cells, and worlds with gateways. The full tier also counts the links of 20 regions.

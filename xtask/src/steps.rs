@@ -109,6 +109,7 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "fixed seeds", from: Standard, work: Scaled(seeds::fixed, SIMULATOR) },
             Step { name: "same seed, same trace", from: Standard, work: Scaled(seeds::determinism, SIMULATOR) },
             Step { name: "seeds with encryption", from: Standard, work: Scaled(seeds::encryption, SIMULATOR) },
+            Step { name: "seeds of the swarm", from: Standard, work: Scaled(seeds::swarm, SIMULATOR) },
             Step { name: "seeds with regions", from: Standard, work: Scaled(seeds::regions, SIMULATOR) },
             Step { name: "seeds with overload", from: Standard, work: Scaled(seeds::overload, SIMULATOR) },
             Step { name: "seeds with removals", from: Standard, work: Scaled(seeds::removals, SIMULATOR) },

@@ -3,6 +3,7 @@
 use iris_checkers::{Fact, Observation};
 use iris_store_local::simulated::Call;
 
+use crate::Options;
 use crate::device::user_name;
 use crate::network::LinkId;
 use crate::world::{Event, World};
@@ -12,7 +13,7 @@ pub(crate) const SKEW_MS_MAX: i64 = 30_000;
 pub(crate) const DAY_MS: u64 = 24 * 3_600_000;
 
 /// Kind of a simulated fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fault {
     ServerCrash,
     LinkCut,
@@ -51,36 +52,37 @@ impl Fault {
     ];
 }
 
+impl Options {
+    /// Returns the average time in milliseconds between two faults of this kind, which is 0 if there are none.
+    pub(crate) const fn every_ms(&mut self, fault: Fault) -> &mut u64 {
+        match fault {
+            Fault::ServerCrash => &mut self.crash_every_ms,
+            Fault::LinkCut => &mut self.cut_every_ms,
+            Fault::DeviceCrash => &mut self.device_crash_every_ms,
+            Fault::DiskError => &mut self.disk_error_every_ms,
+            Fault::DiskFull => &mut self.full_every_ms,
+            Fault::Drain => &mut self.drain_every_ms,
+            Fault::ClockJump => &mut self.clock_jump_every_ms,
+            Fault::Revocation => &mut self.revoke_every_ms,
+            Fault::Days => &mut self.days_every_ms,
+            Fault::DeviceRevocation => &mut self.revoke_device_every_ms,
+            Fault::VnodeMove => &mut self.move_every_ms,
+            Fault::Member => &mut self.member_fault_every_ms,
+            Fault::CellCut => &mut self.cell_cut_every_ms,
+            Fault::HomeMove => &mut self.home_move_every_ms,
+            Fault::CellOutage => &mut self.cell_outage_every_ms,
+        }
+    }
+}
+
 impl World {
     pub(crate) fn plan_faults(&mut self) {
         self.has_faults = true;
         Fault::ALL.into_iter().for_each(|fault| self.plan(fault));
     }
 
-    /// Returns the average time in milliseconds between two faults of this kind, or 0 if there are none.
-    fn every_ms(&self, fault: Fault) -> u64 {
-        let options = &self.options;
-        match fault {
-            Fault::ServerCrash => options.crash_every_ms,
-            Fault::LinkCut => options.cut_every_ms,
-            Fault::DeviceCrash => options.device_crash_every_ms,
-            Fault::DiskError => options.disk_error_every_ms,
-            Fault::DiskFull => options.full_every_ms,
-            Fault::Drain => options.drain_every_ms,
-            Fault::ClockJump => options.clock_jump_every_ms,
-            Fault::Revocation => options.revoke_every_ms,
-            Fault::Days => options.days_every_ms,
-            Fault::DeviceRevocation => options.revoke_device_every_ms,
-            Fault::VnodeMove => options.move_every_ms,
-            Fault::Member => options.member_fault_every_ms,
-            Fault::CellCut => options.cell_cut_every_ms,
-            Fault::HomeMove => options.home_move_every_ms,
-            Fault::CellOutage => options.cell_outage_every_ms,
-        }
-    }
-
     fn plan(&mut self, fault: Fault) {
-        let every_ms = self.every_ms(fault);
+        let every_ms = *self.options.every_ms(fault);
         if every_ms > 0 {
             let at = self.now + self.random.u64(1..=2 * every_ms);
             self.schedule(at, Event::Fault(fault));
@@ -92,6 +94,7 @@ impl World {
             return;
         }
         self.plan(fault);
+        self.begun_faults.insert(fault);
         self.recorder.note(|| format!("fault: {fault:?}"));
         match fault {
             Fault::ServerCrash => self.server_crash(),

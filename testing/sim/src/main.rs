@@ -4,6 +4,7 @@
 use std::process::ExitCode;
 
 use clap::Parser;
+use iris_sim::encryption::swarm::{self, Switch, Switches};
 use iris_sim::encryption::{self, Server};
 use iris_sim::{Report, campaign, gateways, run};
 
@@ -35,6 +36,21 @@ struct Arguments {
     /// With --gateways: compare the links, calls and bytes of 2 regions of 50 nodes with those of this many
     #[arg(long, requires = "gateways", value_parser = clap::value_parser!(u16).range(2..=32))]
     counts: Option<u16>,
+    /// Run the swarm, in which each seed turns on its own subset of all features and faults
+    #[arg(long, conflicts_with_all = ["regions", "overload", "removals", "gateways", "encryption", "traces"])]
+    swarm: bool,
+    /// With --swarm: turn on exactly these switches
+    #[arg(long, requires = "swarm", value_delimiter = ',', num_args = 0..)]
+    switches: Option<Vec<Switch>>,
+    /// With --swarm: keep these switches off
+    #[arg(long, requires = "swarm", value_delimiter = ',', hide_possible_values = true)]
+    without: Vec<Switch>,
+    /// With --swarm: turn off all switches that a failing seed does not need, which takes a run for each
+    #[arg(long, requires = "swarm")]
+    shrink: bool,
+    /// With --swarm: fail if two switches that fit together have acted together in no seed
+    #[arg(long, requires = "swarm")]
+    all_pairs: bool,
     /// Run worlds whose devices encrypt
     #[arg(long)]
     encryption: bool,
@@ -106,7 +122,9 @@ fn main() -> anyhow::Result<ExitCode> {
         ),
         None => None,
     };
-    let passed = if arguments.encryption {
+    let passed = if arguments.swarm {
+        swarmed(&arguments, bug)
+    } else if arguments.encryption {
         encrypted(&arguments, bug)
     } else if let Some(regions) = arguments.counts {
         gateways::command::counts(regions).map_err(anyhow::Error::msg)?
@@ -173,15 +191,32 @@ fn replay_command(seed: u64, arguments: &Arguments) -> String {
     format!("cargo xtask sim{encryption}{hostile} --replay {seed}{bug}")
 }
 
+fn swarmed(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bool {
+    let campaign = swarm::campaign::Campaign {
+        seeds: arguments.from..arguments.from + arguments.seeds,
+        switches: arguments.switches.as_ref().map(|it| Switches::new(it.iter().copied().collect())),
+        without: arguments.without.clone(),
+        bug,
+        threads: arguments.threads,
+    };
+    if let Some(seed) = arguments.replay {
+        swarm::command::replay(&campaign, seed, arguments.lines)
+    } else if arguments.planted {
+        swarm::command::planted(campaign, ENCRYPTED_PLANTED_SEEDS_MAX)
+    } else if arguments.determinism {
+        swarm::command::determinism(&campaign)
+    } else {
+        swarm::command::seeds(&campaign, arguments.shrink, arguments.all_pairs)
+    }
+}
+
 fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bool {
     let server = if arguments.hostile { Server::Hostile } else { Server::Honest };
     let from = arguments.from + if arguments.harsh { encryption::HARSH_SEEDS_FROM } else { 0 };
     let seeds = from..from + arguments.seeds;
     if let Some(seed) = arguments.replay {
         let report = encryption::run(seed, server, bug, arguments.lines);
-        report.lines.iter().for_each(|line| println!("{line}"));
-        println!("{}\ntrace {:016x}\n{}", report.choices, report.trace, report.totals);
-        report.problems.iter().for_each(|(check, text)| println!("violated: {check:?}: {text}"));
+        print!("{report}");
         report.problems.is_empty()
     } else if arguments.planted {
         let missed = encryption::campaign::BUGS.iter().filter(|planted| {

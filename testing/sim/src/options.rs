@@ -142,9 +142,19 @@ pub struct Options {
 }
 
 impl Options {
-    /// Draws the options of a seed. The newer ones come from a generator apart, so that they do not change the others.
+    /// Draws the options of a seed.
     #[must_use]
     pub fn draw(seed: u64) -> Self {
+        let (options, mut random) = Self::draw_single(seed);
+        if (REMOVAL_SEEDS_FROM..REMOVAL_SEEDS_FROM + 2 * CELL_SEEDS_FROM).contains(&seed) {
+            return options.spread(seed - REMOVAL_SEEDS_FROM, &mut random).with_removals(&mut random);
+        }
+        options.spread(seed, &mut random)
+    }
+
+    /// Draws the options of one server, and returns the generator for further choices. The newer options come from a
+    /// generator apart, so that they do not change the others.
+    pub(crate) fn draw_single(seed: u64) -> (Self, fastrand::Rng) {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x6f70_7469_6f6e_7321);
         let days = random.u8(..5) == 0;
         let revokes = !days && random.u8(..4) == 0;
@@ -217,10 +227,7 @@ impl Options {
             large_groups: apart.u8(..3) == 0,
             shares_ids: apart.u8(..6) == 0,
         };
-        if (REMOVAL_SEEDS_FROM..REMOVAL_SEEDS_FROM + 2 * CELL_SEEDS_FROM).contains(&seed) {
-            return options.spread(seed - REMOVAL_SEEDS_FROM, &mut random).with_removals(&mut random);
-        }
-        options.spread(seed, &mut random)
+        (options, random)
     }
 
     /// Adds deletions, quiet messages and timers, which version 1 of the protocol does not have.
@@ -262,7 +269,7 @@ impl Options {
     }
 
     /// Returns the choices for a cluster. Its processes fail one by one much more often than all together.
-    fn into_cluster(self, random: &mut fastrand::Rng) -> Self {
+    pub(crate) fn into_cluster(self, random: &mut fastrand::Rng) -> Self {
         Self {
             workers: random.u16(2..=3),
             heartbeat_ms: random.u64(200..=400).max(self.disk_ms_max),
@@ -275,7 +282,7 @@ impl Options {
     }
 
     /// Returns the choices for several cells. Some cuts outlast every time-out, and during some the clocks jump by days.
-    fn into_cells(self, random: &mut fastrand::Rng) -> Self {
+    pub(crate) fn into_cells(self, random: &mut fastrand::Rng) -> Self {
         let is_long = random.u8(..4) == 0;
         Self {
             cells: [2, 2, 3, 5][random.usize(..4)],

@@ -3,7 +3,7 @@
 
 use std::cmp::Reverse;
 use std::collections::binary_heap::PeekMut;
-use std::collections::{BTreeMap, BinaryHeap};
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
 use iris_checkers::Message;
 use iris_link::{Routed, ToEdge};
@@ -41,6 +41,8 @@ pub(crate) struct World {
     pub(crate) is_traffic: bool,
     /// `true` if faults begin during the traffic.
     pub(crate) has_faults: bool,
+    /// The kinds of faults that have happened.
+    pub(crate) begun_faults: BTreeSet<Fault>,
     /// `true` while a crowd overloads the server after the first phase.
     pub(crate) is_flooded: bool,
     /// Total time in milliseconds by which the wall clock has jumped forward.
@@ -193,6 +195,7 @@ impl World {
             other_storages,
             is_traffic: true,
             has_faults: false,
+            begun_faults: BTreeSet::new(),
             is_flooded: false,
             days_ms: 0,
             in_flight: 0,

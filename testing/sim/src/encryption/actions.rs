@@ -10,6 +10,7 @@ use iris_types::{
 };
 
 use super::messages::{Phase, Written};
+use super::swarm::Switch;
 use super::traffic::SentKeyEvent;
 use crate::canary::CANARY;
 use crate::device::user_name;
@@ -27,6 +28,9 @@ impl World {
         self.attend(index);
         if self.devices[index].core.is_none() {
             return;
+        }
+        if self.encryption.choices.swarm.is_some() {
+            return self.act_in_swarm(index);
         }
         if self.encryption.choices.has_content {
             return self.act_with_content(index);
@@ -181,7 +185,7 @@ impl World {
         self.ask_noted(index, Query::History(HistoryQuery { with, from, limit }));
     }
 
-    fn act_in_group(&mut self, index: usize) {
+    pub(super) fn act_in_group(&mut self, index: usize) {
         let own = self.devices[index].user.clone();
         if self.encryption.is_accomplice(&own) {
             return;
@@ -210,7 +214,7 @@ impl World {
         self.ask_noted(index, Query::ChangeGroup { group, change });
     }
 
-    fn create_group(&mut self, index: usize) {
+    pub(super) fn create_group(&mut self, index: usize) {
         self.encryption.messages.groups_asked += 1;
         let members = (0..self.random.usize(1..=3)).map(|_| self.any_honest_user()).collect();
         let (Ok(title), Ok(description)) = (GroupTitle::new("tea"), GroupDescription::new("")) else {
@@ -221,8 +225,15 @@ impl World {
     }
 
     fn any_policy(&mut self) -> Policy {
-        let adding = if self.random.u8(..4) > 0 { Policy::MEMBERS_ADD } else { Policy::default() };
-        let history = if self.random.u8(..3) == 0 { Policy::OPEN_HISTORY } else { Policy::default() };
+        let mut adds = self.random.u8(..4) > 0;
+        let mut is_open = self.random.u8(..3) == 0;
+        if self.encryption.choices.swarm.is_some() {
+            // Only the changes of members include accepting an invitation.
+            adds |= !self.encryption.has(Switch::MemberChanges);
+            is_open = self.encryption.has(Switch::OpenHistory) && !is_open;
+        }
+        let adding = if adds { Policy::MEMBERS_ADD } else { Policy::default() };
+        let history = if is_open { Policy::OPEN_HISTORY } else { Policy::default() };
         Policy::MEMBERS_INVITE.with(adding).with(history)
     }
 

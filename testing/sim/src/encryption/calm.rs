@@ -66,7 +66,7 @@ impl World {
     pub(super) fn check_mark(&mut self, index: usize, id: MessageId) {
         let scenario = &mut self.encryption;
         if let Some(written) = scenario.messages.text(id)
-            && !scenario.calm.lost.contains(&self.devices[written.device].name)
+            && !scenario.versions(id).any(|version| scenario.may_be_lost(version))
         {
             let text = format!("d{index} marks {id} of d{}, which was not lost", written.device);
             scenario.problems.add(Check::G3, text);
@@ -134,8 +134,13 @@ impl Scenario {
             .filter(move |line| line.user == *user)
     }
 
+    /// Returns `true` if a user has reported the device as lost that has written this message.
+    pub(super) fn may_be_lost(&self, id: MessageId) -> bool {
+        self.contents.writers.get(&id).is_some_and(|name| self.calm.lost.contains(name))
+    }
+
     /// Returns `true` if each key with which the writing device can have signed has left its device list as lost.
-    fn is_from_lost_device(&self, message: &Committed, lists: &Lists) -> bool {
+    pub(super) fn is_from_lost_device(&self, message: &Committed, lists: &Lists) -> bool {
         let written = self.messages.text(message.id).filter(|written| !written.is_copied);
         written.zip(lists.states.get(&message.author)).is_some_and(|(written, states)| {
             let keys = self.devices[written.device].holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored);

@@ -3,6 +3,7 @@
 use iris_types::planted::{Bug, is_planted};
 
 use super::attacker::Attack;
+use super::swarm::Switches;
 use crate::Options;
 
 /// The first seed of the harsh worlds, in which devices and members change so often that rare races are common.
@@ -48,13 +49,15 @@ pub(super) struct Choices {
     pub(super) has_restore: bool,
     /// `true` in the worlds of G6, in which only some cells may be restored.
     pub(super) has_rejoin: bool,
-    /// `true` in the worlds of T1, whose devices keep timelines.
+    /// `true` if devices keep timelines, and messages can be changes of others.
     pub(super) has_content: bool,
     pub(super) attacks: Vec<Attack>,
+    /// The switches of a world of the swarm. `None` in a preset.
+    pub(super) swarm: Option<Switches>,
 }
 
 impl Choices {
-    /// Returns the choices, and those for the server and the faults. The worlds are small, because keys cost time.
+    /// Returns the choices, and those for the server and the faults.
     pub(super) fn draw(seed: u64, server: Server) -> (Self, Options) {
         let mut random = fastrand::Rng::with_seed(seed ^ 0x656e_6372_7970_7421);
         let (usual, is_hostile) = (Options::draw(seed), server == Server::Hostile);
@@ -78,23 +81,11 @@ impl Choices {
             has_rejoin: false,
             has_content: false,
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
+            swarm: None,
         };
-        let mut options = Options {
-            users: [2, 2, 3, 3, 3, 4][random.usize(..6)].max(if is_hostile { 3 } else { 2 }),
-            traffic_ms: random.u64(2_500..=6_000),
-            pace_ms: random.u64(400..=1_200),
-            burst_max: random.u64(1..=3),
-            disk_ms_max: usual.disk_ms_max.min(60),
-            slow_read_ms_max: usual.slow_read_ms_max / 4,
-            slow_log_ms_max: usual.slow_log_ms_max / 3,
-            crash_every_ms: 2 * usual.crash_every_ms,
-            flush_bytes: 8 * usual.flush_bytes,
-            log_tail_bytes_max: 4 * usual.log_tail_bytes_max,
-            uncommitted_bytes_max: 2 * usual.uncommitted_bytes_max,
-            days_every_ms: if has_changes && random.bool() { 2 * usual.days_every_ms } else { 0 },
-            revoke_device_every_ms: 0,
-            ..usual
-        };
+        let mut options = Self::scale_down(usual, &mut random);
+        options.users = options.users.max(if is_hostile { 3 } else { 2 });
+        options.days_every_ms *= if has_changes && random.bool() { 2 } else { 0 };
         if choices.is_harsh {
             choices.device_changes = random.u8(4..=9);
             choices.groups_per_cent = [10, 40, 60][random.usize(..3)];
@@ -113,6 +104,30 @@ impl Choices {
             (choices.groups_per_cent, options.users) = (50, 4);
         }
         (choices, options)
+    }
+
+    /// Makes a world small and slow enough for devices that encrypt, because keys cost time.
+    pub(super) fn scale_down(usual: Options, random: &mut fastrand::Rng) -> Options {
+        Options {
+            users: [2, 2, 3, 3, 3, 4][random.usize(..6)],
+            traffic_ms: random.u64(2_500..=6_000),
+            pace_ms: random.u64(400..=1_200),
+            burst_max: random.u64(1..=3),
+            disk_ms_max: usual.disk_ms_max.min(60),
+            slow_read_ms_max: usual.slow_read_ms_max / 4,
+            slow_log_ms_max: usual.slow_log_ms_max / 3,
+            crash_every_ms: 2 * usual.crash_every_ms,
+            flush_bytes: 8 * usual.flush_bytes,
+            log_tail_bytes_max: 4 * usual.log_tail_bytes_max,
+            uncommitted_bytes_max: 2 * usual.uncommitted_bytes_max,
+            revoke_device_every_ms: 0,
+            ..usual
+        }
+    }
+
+    /// Returns `true` in the preset with replies, edits, reactions and deletions.
+    pub(super) const fn is_content_preset(&self) -> bool {
+        self.has_content && self.swarm.is_none()
     }
 
     /// Turns the honest worlds of [`CONTENT_SEEDS`] into those of T1. It draws no random number, so that the others stay as they are.

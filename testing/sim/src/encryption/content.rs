@@ -15,6 +15,7 @@ use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Seq, Target};
 
 use super::Scenario;
 use super::deletions::deleted_by;
+use super::messages::Written;
 use crate::canary::CANARY;
 use crate::device::user_name;
 use crate::world::{Event, World};
@@ -35,12 +36,20 @@ impl Scenario {
             let is_target = |id: MessageId| self.messages.number(id) == Some(*target);
             // A crash can lose a text before it is stored. A restore loses it until its author repeats it.
             !self.messages.encrypted().any(|message| is_target(message.id))
-                || self.contents.lost.iter().copied().any(is_target)
+                || self.messages.lost.iter().any(|message| is_target(message.id))
                 || self.contents.by_id.values().filter_map(deleted_by).any(is_target)
                 // A copy of an outbox has no id for an outbox number that the original has sent.
                 || self.devices[index].is_copy && self.messages.written[number].is_copied
         };
         error == ContentError::UnknownMessage && self.contents.targets.get(&number).is_some_and(is_gone)
+    }
+
+    /// Returns `true` if the written change `number` is for another user's message, and its author has left the group since.
+    pub(super) fn may_lack_role(&self, number: usize) -> bool {
+        let Written { author, conversation, .. } = &self.messages.written[number];
+        let target = self.contents.targets.get(&number).map(|target| &self.messages.written[*target]);
+        target.is_some_and(|target| target.author != *author)
+            && !self.messages.has_always_owned(*conversation, author)
     }
 
     /// Returns `true` if a device has sent by itself a deletion of a message that a user had deleted.
@@ -73,8 +82,7 @@ impl World {
             // Authors who are away miss deletions, and come back before or after those who have deleted.
             self.keep_devices_away(&(traffic_ms..2 * traffic_ms));
             self.run_traffic(traffic_ms);
-            let lost = self.restore_server(backup);
-            self.encryption.contents.lost.extend(lost.iter().map(|(message, _)| message.id));
+            self.restore_server(backup);
             self.keep_devices_away(&(0..traffic_ms));
         }
         self.run_traffic_with_faults(traffic_ms);
@@ -124,19 +132,22 @@ impl World {
                 let emoji = ["👍", "🎉"].into_iter().filter(|_| self.random.bool());
                 Draft::reaction(target, emoji.map(str::to_owned).collect())
             }
-            _ => {
-                let Ok(body) = Draft::message(&text, None, None) else { unreachable!("a short text") };
-                let outbox_number = self.write_body(index, &to, body, Bytes::from(text));
-                return self
-                    .encryption
-                    .contents
-                    .last_texts
-                    .extend(outbox_number.map(|it| ((index, conversation), (it, number))));
-            }
+            _ => return self.write_text(index, &to),
         };
         let Ok(body) = draft else { unreachable!("short and valid content") };
         self.encryption.contents.targets.extend(chosen.map(|(_, target)| (number, target)));
         self.write_body(index, &to, body, Bytes::from(text));
+    }
+
+    /// Writes a text to which the next message of the device can refer before it is sent.
+    pub(super) fn write_text(&mut self, index: usize, to: &Target) {
+        let conversation = to.conversation(&self.devices[index].user);
+        let number = self.encryption.messages.written.len();
+        let text = format!("{CANARY}{number}");
+        let Ok(body) = Draft::message(&text, None, None) else { unreachable!("a short text") };
+        if let Some(outbox_number) = self.write_body(index, to, body, Bytes::from(text)) {
+            self.encryption.contents.last_texts.insert((index, conversation), (outbox_number, number));
+        }
     }
 
     fn run_traffic_with_faults(&mut self, duration_ms: u64) {
@@ -145,7 +156,7 @@ impl World {
         self.heal();
     }
 
-    fn keep_devices_away(&mut self, duration_ms: &Range<u64>) {
+    pub(super) fn keep_devices_away(&mut self, duration_ms: &Range<u64>) {
         for index in self.encryption.live_devices() {
             if self.random.u8(..3) == 0 {
                 let back_in_ms = self.random.u64(duration_ms.clone());
@@ -171,7 +182,7 @@ impl World {
 
     /// Returns one of the last messages that the device has shown, or its own last text by the outbox number. The second value
     /// is the number of that text.
-    fn any_reference(&mut self, index: usize, to: &Target) -> Option<(Reference, usize)> {
+    pub(super) fn any_reference(&mut self, index: usize, to: &Target) -> Option<(Reference, usize)> {
         let scenario = &self.encryption;
         let conversation = to.conversation(&self.devices[index].user);
         if self.random.u8(..4) == 0 {

@@ -36,7 +36,7 @@ impl Scenario {
             ClientEvent::Repeated { entry, .. } if entry.body.as_text().is_some() => {
                 self.check_not_deleted(index, entry.id);
             }
-            ClientEvent::Lost(lost) if self.choices.has_content => {
+            ClientEvent::Lost(lost) if self.choices.is_content_preset() => {
                 self.problems
                     .add(Check::T1, format!("d{index} reports {lost:?}, although no reader has changed"));
             }
@@ -77,7 +77,7 @@ impl Scenario {
     /// Checks that each acknowledged message that the restore has lost is in the log once, or else is deleted.
     pub(super) fn check_repetitions(&mut self) {
         let deleted = self.deleted_bodies();
-        for id in &self.contents.lost {
+        for id in self.messages.lost.iter().map(|message| &message.id) {
             let is_acknowledged =
                 self.messages.text(*id).is_some_and(|text| self.devices[text.device].shown.contains_key(id));
             let count = self.messages.encrypted().filter(|message| message.id == *id).count();
@@ -87,6 +87,28 @@ impl Scenario {
                     .add(Check::G5, format!("the lost message {id} is {count} times in the history"));
             }
         }
+    }
+
+    /// Returns `true` if a message changes another one. Applications get no event and no entry of the history for it.
+    pub(super) fn is_change(&self, id: MessageId) -> bool {
+        self.contents.by_id.get(&id).is_some_and(|content| content.target().is_some())
+    }
+
+    /// Returns `true` if a committed deletion has named this message, or the one that it changes.
+    pub(super) fn is_deleted(&self, id: MessageId) -> bool {
+        let target = match self.contents.by_id.get(&id) {
+            Some(Content::Edit { target: Reference::Sent { id, .. }, .. }) => Some(id),
+            _ => None,
+        };
+        target.into_iter().chain([&id]).any(|id| self.messages.removed.contains(id))
+    }
+
+    /// Returns a message and its edits.
+    pub(super) fn versions(&self, id: MessageId) -> impl Iterator<Item = MessageId> {
+        let is_edit = move |(edit, content): &(&MessageId, &Content)| {
+            version_of(**edit, content).is_some_and(|(of, _)| of == id)
+        };
+        self.contents.by_id.iter().filter(is_edit).map(|(edit, _)| *edit).chain([id])
     }
 
     fn check_not_deleted(&mut self, index: usize, id: MessageId) {

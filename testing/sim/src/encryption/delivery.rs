@@ -7,6 +7,7 @@
 //!    last phase.
 //! 3. If its user has left the group while somebody was adding them, the key epoch admits them. The departure cancels the
 //!    admission that was signed before it, so the user is a member without keys until the next one.
+//! 4. The message does not lie below its user's floor: see `floors.rs`.
 //!
 //! It does not matter when the device was added, or if the user had signed in. The device **has to** decrypt the message
 //! if its acknowledgement has promised that: see `boxes.rs`. Other messages, such as open history, depend on requests. They are due
@@ -19,7 +20,7 @@
 use std::collections::BTreeMap;
 
 use iris_client_core::{ClientCore, Query};
-use iris_e2ee::KeyBackup;
+use iris_e2ee::{KeyBackup, ListMark};
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
 use super::device_lists::States;
@@ -51,6 +52,7 @@ impl World {
             let mut waiting = scenario.messages.encrypted().filter(|at| {
                 let read = device.read.get(&at.id).filter(|_| scenario.choices.key_backup);
                 [device.shown.get(&at.id), read].contains(&Some(&BodyKind::ENCRYPTED))
+                    && !scenario.is_deleted(at.id)
             });
             waiting.any(|message| {
                 self.right(index, message, lists.get_or_insert_with(|| scenario.lists())) == Right::Due
@@ -91,6 +93,12 @@ impl World {
                 (device.shown.get(&message.id).copied(), device.read.get(&message.id).copied());
             let is_member = scenario.messages.was_member(message.conversation, &process.user, message.seq);
             let is_new = |from| scenario.messages.text(message.id).is_some_and(|text| text.at > from);
+            let kinds = [stored, shown, read];
+            unreadable += u64::from(kinds.contains(&Some(BodyKind::ENCRYPTED)));
+            // T1 judges these.
+            if scenario.is_change(message.id) || scenario.is_deleted(message.id) {
+                continue;
+            }
             if is_member
                 && shown.is_none()
                 && device.complete_from.is_some_and(is_new)
@@ -98,8 +106,6 @@ impl World {
             {
                 problems.push((Check::E1, format!("d{index} has not shown {message}")));
             }
-            let kinds = [stored, shown, read];
-            unreadable += u64::from(kinds.contains(&Some(BodyKind::ENCRYPTED)));
             if !kinds.contains(&Some(BodyKind::ENCRYPTED)) {
                 totals.decrypted += u64::from(kinds.iter().any(Option::is_some));
                 if is_member
@@ -140,6 +146,17 @@ impl World {
         problems.into_iter().for_each(|(check, text)| self.encryption.problems.add(check, text));
     }
 
+    /// Returns `true` if a device's timeline has to have the content of a message.
+    pub(super) fn has_to_read(&self, index: usize, message: &Committed, lists: &Lists) -> bool {
+        let scenario = &self.encryption;
+        let has_got =
+            || self.devices[index].database.messages().contains_key(&(message.conversation, message.seq));
+        scenario.is_listed(index, message)
+            && !scenario.is_deleted(message.id)
+            && (scenario.choices.key_backup || has_got())
+            && self.right(index, message, lists) == Right::Due
+    }
+
     fn right(&self, index: usize, message: &Committed, lists: &Lists) -> Right {
         let (Committed { conversation, seq, .. }, scenario) = (message, &self.encryption);
         let (user, messages) = (&self.devices[index].user, &scenario.messages);
@@ -155,7 +172,13 @@ impl World {
                 || messages.text(message.id).is_some_and(|text| text.phase == Phase::Last)
                 || both.is_some_and(|(mark, list)| mark.names(list))
         });
-        if !has_access || !has_identity {
+        let is_current = |list: Option<ListMark>| {
+            list.zip(lists.states.get(user).and_then(States::newest))
+                .is_none_or(|(mark, list)| mark.names(list))
+        };
+        let is_below_floor =
+            lists.floors.get(conversation).is_some_and(|it| it.hides(message, user, is_current));
+        if !has_access || !has_identity || is_below_floor {
             return Right::None;
         }
         if admission.is_none() && messages.overlaps.contains(&(*conversation, user.clone())) {
@@ -242,6 +265,12 @@ impl Scenario {
         self.devices.iter().any(|device| device.is_copy && device.person == self.devices[index].person)
     }
 
+    /// Returns `true` if the server has to give a message to the device as a part of the history.
+    pub(super) fn is_listed(&self, index: usize, message: &Committed) -> bool {
+        let user = user_name(self.devices[index].person);
+        self.messages.was_member(message.conversation, &user, message.seq) && !self.has_left(index, message)
+    }
+
     /// Returns `true` if the user has joined the group again after the message, so that the history begins later.
     fn has_left(&self, index: usize, message: &Committed) -> bool {
         self.messages.is_member_after(
@@ -254,7 +283,9 @@ impl Scenario {
     /// Checks that each text is committed once, in the order in which its device has written, and is shown at that place.
     fn check_order(&mut self) {
         let mut last = BTreeMap::new();
-        for message in self.messages.encrypted() {
+        let is_further_deletion = |id| self.is_change(id) && self.messages.number(id).is_none();
+        let written = Vec::from_iter(self.messages.encrypted().filter(|it| !is_further_deletion(it.id)));
+        for message in written {
             let Some((number, written)) =
                 self.messages.number(message.id).zip(self.messages.text(message.id))
             else {
@@ -267,7 +298,9 @@ impl Scenario {
             }
         }
         for (id, conversation, seq) in &self.messages.places {
-            if self.messages.at(*conversation, *seq).is_none_or(|message| message.id != *id) {
+            let lost =
+                self.messages.lost.iter().filter(|it| (it.conversation, it.seq) == (*conversation, *seq));
+            if !lost.chain(self.messages.at(*conversation, *seq)).any(|message| message.id == *id) {
                 self.problems.add(Check::E1, format!("{id} is shown as message {} in {conversation}", seq.0));
             }
         }

@@ -17,11 +17,16 @@ pub(super) struct States(pub(super) Vec<DeviceList>);
 
 impl Entries {
     pub(super) fn add(&mut self, page: &DeviceListPage) {
-        self.0.extend((page.after + 1..).zip(page.entries.iter().cloned()));
+        for (position, entry) in (page.after + 1..).zip(&page.entries) {
+            self.insert(position, entry);
+        }
     }
 
+    /// Records an entry. If it takes the place of one that a restore has lost, those behind it are lost, too.
     pub(super) fn insert(&mut self, position: u32, entry: &Bytes) {
-        self.0.insert(position, entry.clone());
+        if self.0.insert(position, entry.clone()).is_some_and(|lost| lost != entry) {
+            self.0.retain(|known, _| *known <= position);
+        }
     }
 
     pub(super) fn last(&self) -> u32 {

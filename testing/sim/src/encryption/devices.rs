@@ -12,6 +12,7 @@ use iris_types::DeviceId;
 use super::Scenario;
 use super::holdings::Kind;
 use super::people::{Device, Person};
+use super::swarm::Switch;
 use crate::device::user_name;
 use crate::world::{Event, World};
 
@@ -52,16 +53,18 @@ impl World {
     pub(super) fn add_people(&mut self) {
         for person in 0..usize::from(self.options.users) {
             let choices = &self.encryption.choices;
-            let is_bot = self.random.u8(..5) == 0 || choices.wipes.is_some() || choices.has_content;
+            let has_wipes = choices.wipes.is_some() || self.encryption.has(Switch::Wipes);
+            let is_bot = self.random.u8(..5) == 0 || has_wipes || choices.is_content_preset();
             let recovery_key = is_bot.then(|| RecoveryKey::from_bytes(&self.random_bytes()));
             let configured_key = recovery_key.clone();
             self.encryption.people.push(Person { recovery_key, configured_key, ..Person::default() });
             let is_late = self.random.u8(..100) < self.encryption.choices.late_per_cent;
             let at = self.random.u64(..if is_late { self.options.traffic_ms * 3 / 2 } else { 500 });
+            self.encryption.acted.extend(is_late.then_some(Switch::LateSignIns));
             // The last user finds messages in the group whose keys the others have to share first.
             let choices = &self.encryption.choices;
             let is_last = person + 1 == usize::from(self.options.users);
-            let comes_last = is_last && choices.has_content && !choices.has_restore;
+            let comes_last = is_last && choices.is_content_preset() && !choices.has_restore;
             let at = if comes_last { at + self.options.traffic_ms * 3 / 4 } else { at };
             for _ in 0..if self.random.u8(..3) == 0 { 2 } else { 1 } {
                 let at = at + self.random.u64(..300);
@@ -114,7 +117,7 @@ impl World {
         }
     }
 
-    fn twin(&self, index: usize) -> Option<usize> {
+    pub(super) fn twin(&self, index: usize) -> Option<usize> {
         let is_twin =
             |other: &usize| *other != index && self.devices[*other].name == self.devices[index].name;
         self.encryption.live_devices().into_iter().find(is_twin)

@@ -8,6 +8,7 @@ use iris_types::{Body, BodyKind, ErrorCode, GroupChange, InboxMessage, Refusal, 
 
 use super::Check;
 use super::messages::{Sighting, number_of};
+use super::swarm::Switch;
 use super::wire::shortened;
 use crate::world::World;
 
@@ -24,6 +25,8 @@ impl World {
             match operation {
                 StoreOperation::PutUnsent(unsent) => {
                     self.encryption.messages.note_unsent(unsent);
+                    let writer = unsent.id.map(|id| (id, self.devices[index].name.clone()));
+                    self.encryption.contents.writers.extend(writer);
                     if self.encryption.choices.has_content {
                         self.encryption.note_content(unsent);
                     }
@@ -46,6 +49,7 @@ impl World {
         let per_mille = self.encryption.choices.crashes_per_mille;
         let crashes = per_mille > 0 && self.is_traffic && self.random.u16(..1_000) < per_mille;
         if crashes {
+            self.encryption.acted.insert(Switch::StoreCrashes);
             if self.random.bool() {
                 self.devices[index].database.apply_next();
             }
@@ -221,6 +225,7 @@ impl World {
             }
             Outcome::Failed(Failure::Refused(refusal)) => match refusal.code {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
+                ErrorCode::NotAllowed => scenario.may_lack_role(number),
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
                 _ => false,
@@ -250,18 +255,21 @@ impl World {
 
     /// Checks that a message has the text, the author and the conversation with which it was written.
     fn check_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
-        if self.encryption.choices.has_content {
-            return self.encryption.check_shown_content(index, sighting);
-        }
         let Sighting { conversation, seq, id, from, body } = *sighting;
-        if body.kind() == BodyKind::DOUBTFUL_TEXT && !self.encryption.attacker.is_active {
+        let is_attacked = self.encryption.attacker.is_active;
+        if body.kind() == BodyKind::DOUBTFUL_TEXT && !is_attacked {
             self.check_mark(index, id);
         }
         let scenario = &mut self.encryption;
+        if !is_attacked {
+            scenario.messages.places.insert((id, conversation, seq));
+        }
+        if scenario.choices.has_content {
+            return scenario.check_shown_content(index, sighting);
+        }
         let written = scenario.messages.text(id).filter(|written| {
             written.text == *body.bytes() && written.author == *from && written.conversation == conversation
         });
-        let is_attacked = scenario.attacker.is_active;
         let is_right = match body.kind() {
             BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::NO_KEY => true,
             BodyKind::DECRYPTED_TEXT => {
@@ -282,9 +290,6 @@ impl World {
         if !is_right {
             let text = format!("d{index} shows {body:?} as message {} of {from} in {conversation}", seq.0);
             scenario.problems.add(Check::E1, text);
-        }
-        if !is_attacked {
-            scenario.messages.places.insert((id, conversation, seq));
         }
     }
 }

@@ -2,11 +2,12 @@
 //!
 //! Secrets are recognised by their frames in the stored values, so the checkers need not know where a client keeps them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{Malformed, Reader, SecretBytes, Stored};
 use iris_types::{ConversationId, KeyEventNumber};
 
+use super::traffic::Wire;
 use super::{Check, Scenario};
 
 /// Kinds of stored secrets, with the numbers that `iris-e2ee` gives them.
@@ -100,18 +101,20 @@ type KeyName = Option<(u32, u32)>;
 
 /// The root keys and sender keys that devices have stored.
 #[derive(Default)]
-pub(super) struct Agreement(BTreeMap<(ConversationId, KeyEventNumber, KeyName), [u8; 32]>);
+pub(super) struct Agreement(BTreeMap<(ConversationId, KeyEventNumber, KeyName), BTreeSet<[u8; 32]>>);
 
 impl Agreement {
     pub(super) fn keys(&self) -> impl Iterator<Item = &[u8; 32]> {
-        self.0.values()
+        self.0.values().flatten()
     }
 
-    /// Records the keys in a secret. Returns their key epoch if another device has other keys there.
+    /// Records the keys in a secret. Returns their key epoch if devices have more different keys there than its number has had
+    /// key events.
     fn add(
         &mut self,
         kind: Kind,
         secret: &[u8],
+        wire: &Wire,
     ) -> Result<Option<(ConversationId, KeyEventNumber)>, Malformed> {
         let mut reader = Reader::stored(secret, kind.stored())?;
         let (conversation, number) = (reader.conversation()?, reader.key_event()?);
@@ -125,7 +128,12 @@ impl Agreement {
                 keys.push((Some((leaf, generation)), *reader.array()?));
             }
         }
-        let agrees = |(name, key)| *self.0.entry((conversation, number, name)).or_insert(key) == key;
+        let key_events = 1 + wire.lost_key_events.get(&(conversation, number)).copied().unwrap_or_default();
+        let agrees = |(name, key)| {
+            let known = self.0.entry((conversation, number, name)).or_default();
+            known.insert(key);
+            known.len() <= key_events
+        };
         Ok((!keys.into_iter().all(agrees)).then_some((conversation, number)))
     }
 }
@@ -138,7 +146,7 @@ impl Scenario {
             if !matches!(kind, Kind::RootKey | Kind::SenderKeys) || self.attacker.is_active {
                 continue;
             }
-            match self.agreement.add(kind, &secret) {
+            match self.agreement.add(kind, &secret, &self.wire) {
                 Ok(None) => {}
                 Ok(Some(epoch)) => {
                     self.problems.add(Check::E5, format!("d{index} has other keys for {epoch:?}"))

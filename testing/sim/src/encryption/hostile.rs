@@ -60,7 +60,7 @@ impl Scenario {
         }
         thief.follow(events.into_iter());
         let mut keys = BTreeMap::new();
-        for ((conversation, id, named), (author, body)) in &self.wire.bodies {
+        for ((conversation, id, named, _), (author, body)) in &self.wire.bodies {
             let list = lists.states.get(author).and_then(States::newest);
             if !self.is_open_to_attacker(*conversation) && *author != self.accomplice() {
                 self.totals.attempts += 1;

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use iris_client_core::{Content, MessageNumber, Restored, TimelinePage, UnsentMessage};
 use iris_types::{
-    Body, BodyKind, Change, ConversationId, CreateGroup, InboxMessage, MessageId, Policy, Seq, Target, UserId,
+    Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, InboxMessage, MessageId, Policy, Seq,
+    Target, UserId,
 };
 use iris_vnode::Side;
 use iris_vnode::events::{Authorship, MessageEvent};
@@ -36,6 +37,7 @@ pub(super) struct Written {
 }
 
 /// A message in the server's log.
+#[derive(Clone)]
 pub(super) struct Committed {
     pub(super) conversation: ConversationId,
     pub(super) seq: Seq,
@@ -76,6 +78,12 @@ pub(super) struct Messages {
     numbers: BTreeMap<MessageId, usize>,
     /// The place that devices have shown for each message.
     pub(super) places: BTreeSet<(MessageId, ConversationId, Seq)>,
+    /// The messages that a restore has lost, as they were first committed.
+    pub(super) lost: Vec<Committed>,
+    /// The messages that a committed deletion has named, also one that was lost since.
+    pub(super) removed: BTreeSet<MessageId>,
+    /// The messages to which each user had access when the server was restored.
+    pub(super) granted: BTreeSet<(UserId, MessageId)>,
     /// Users who have left a group while somebody was adding or inviting them.
     pub(super) overlaps: BTreeSet<(ConversationId, UserId)>,
     /// Users whose departure from a group a restore has lost.
@@ -91,12 +99,12 @@ pub(super) struct Messages {
 pub(super) struct Contents {
     /// The content with which each id was committed, or is about to be.
     pub(super) by_id: BTreeMap<MessageId, Content>,
+    /// The name of the device that has sent each message.
+    pub(super) writers: BTreeMap<MessageId, DeviceId>,
     /// The number of the text that the user has chosen as the target of each written change.
     pub(super) targets: BTreeMap<usize, usize>,
     /// The outbox number and the number of the last text of each device in each conversation.
     pub(super) last_texts: BTreeMap<(usize, ConversationId), (MessageNumber, usize)>,
-    /// The messages that the restore has lost.
-    pub(super) lost: BTreeSet<MessageId>,
     /// The messages whose deletion each device has announced.
     pub(super) announced: BTreeSet<(usize, MessageId)>,
     /// The last page that each device has shown of each conversation.
@@ -129,6 +137,7 @@ impl Messages {
                 if side == Side::Lower { lower } else { higher }
             }
         };
+        self.removed.extend(body.attributes().removes.iter().map(|removed| removed.id));
         known.messages.insert(seq, Committed { conversation, seq, id, author, body });
     }
 
@@ -149,6 +158,7 @@ impl Messages {
             lost.extend(known.messages.split_off(&Seq(known.cut_after.0 + 1)).into_values());
         }
         self.conversations.retain(|_, known| !known.messages.is_empty());
+        self.lost.extend(lost.iter().cloned());
         lost
     }
 
@@ -254,6 +264,15 @@ impl Messages {
     /// Returns `true` if the user has become a member of the group after the message `seq`.
     pub(super) fn is_member_after(&self, group: ConversationId, user: &UserId, seq: Seq) -> bool {
         self.standings(group, user).any(|(at, standing)| at > seq && standing == Standing::Member)
+    }
+
+    /// Returns `true` if the user was a member at a message, or has joined later a group whose history was ever open.
+    pub(super) fn had_access(&self, user: &UserId, message: &Committed) -> bool {
+        let Committed { conversation, seq, id, .. } = *message;
+        self.was_member(conversation, user, seq)
+            || self.is_member_after(conversation, user, seq)
+                && self.open_histories(conversation).contains(&true)
+            || self.granted.contains(&(user.clone(), id))
     }
 
     /// Returns for each policy that the group has had if its history is open. A direct conversation has none.

@@ -1,6 +1,8 @@
 //! Worlds whose devices encrypt. They have the server, the network and the faults of the other worlds, but their own
 //! application, phases and checkers.
 //!
+//! [`swarm`] mixes their features freely. The other worlds are presets, each for a few features: see `phases.rs`.
+//!
 //! The checkers see only what leaves the product: events, stored values, frames, and the chunks of the server's logs.
 //!
 //! | check | property | file |
@@ -18,7 +20,9 @@
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | G5 | senders repair a restore of the server | `restores.rs` |
 //! | G6 | cells that are restored rejoin the others, which lose nothing | `rejoins.rs` |
-//! | T1 | all devices show the same replies, edits, reactions and deletions, and deleted texts stay away | `content.rs`, `timelines.rs`, `deletions.rs` |
+//! | T1 | all devices show the same replies, edits, reactions and deletions, and deleted texts stay away | `timelines.rs`, `folding.rs`, `deletions.rs` |
+//! | I1 | a new identity, and those whom it adds, read, change and remove nothing earlier | `floors.rs`, `secrecy.rs`, `folding.rs` |
+//! | I3 | exactly what a lost device has written is marked, and its loss changes nothing that was read | `folding.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -34,6 +38,8 @@ mod delivery;
 mod device_lists;
 mod devices;
 mod events;
+mod floors;
+mod folding;
 mod holdings;
 mod hostile;
 mod invitations;
@@ -44,6 +50,7 @@ mod phases;
 mod rejoins;
 mod restores;
 mod secrecy;
+pub mod swarm;
 mod thief;
 mod timelines;
 mod traffic;
@@ -64,6 +71,7 @@ use self::choices::Choices;
 use self::holdings::{Agreement, Holdings};
 use self::messages::{Contents, Messages};
 use self::people::{Device, Person};
+use self::swarm::Switch;
 use self::traffic::Wire;
 
 /// Maximum number of problems that a report has.
@@ -76,6 +84,10 @@ pub(crate) struct Scenario {
     /// `true` once the server has been restored from a backup.
     is_restored: bool,
     choices: Choices,
+    /// The switches of the swarm that have had an effect.
+    acted: BTreeSet<Switch>,
+    /// The devices on which somebody else than their user has started over.
+    intruders: BTreeSet<usize>,
     /// The devices, in the order of `World::devices`.
     devices: Vec<Device>,
     people: Vec<Person>,
@@ -148,19 +160,21 @@ pub enum Check {
     G5,
     G6,
     T1,
+    I1,
+    I3,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
     Defect,
 }
 
-/// The first violations of a run, and the checks that do not apply to it.
+/// The first violations of a run.
 #[derive(Debug, Default)]
-struct Problems(Vec<(Check, String)>, &'static [Check]);
+struct Problems(Vec<(Check, String)>);
 
 impl Problems {
     fn add(&mut self, check: Check, text: String) {
-        if self.0.len() < PROBLEMS_MAX && !self.1.contains(&check) {
+        if self.0.len() < PROBLEMS_MAX {
             self.0.push((check, text));
         }
     }
@@ -257,6 +271,16 @@ pub struct Report {
     pub trace: u64,
     pub totals: Totals,
     pub problems: Vec<(Check, String)>,
+    /// The switches of the swarm that have had an effect.
+    pub acted: BTreeSet<Switch>,
     /// The last events as text. Empty unless the caller has asked for them.
     pub lines: Vec<String>,
+}
+
+impl std::fmt::Display for Report {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.lines.iter().try_for_each(|line| writeln!(f, "{line}"))?;
+        writeln!(f, "{}\ntrace {:016x}\n{}", self.choices, self.trace, self.totals)?;
+        self.problems.iter().try_for_each(|(check, text)| writeln!(f, "violated: {check:?}: {text}"))
+    }
 }

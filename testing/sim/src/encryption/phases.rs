@@ -37,23 +37,27 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     let described = format!("{choices:?}, newcomer: {arrival:?}\n{options}");
     let mut world = World::new(seed, options, lines_max);
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
-    let phases = || match server {
+    run_world(world, described, |world| match server {
         _ if let Some(arrival) = arrival => world.run_with_newcomer(arrival),
         Server::Honest if world.encryption.choices.has_rejoin => world.run_with_rejoin(),
         Server::Honest if world.encryption.choices.has_content => world.run_with_content(),
         Server::Honest if world.encryption.choices.has_restore => world.run_restored(),
         Server::Honest => world.run_honest(),
         Server::Hostile => world.run_hostile(),
-    };
-    if catch_unwind(AssertUnwindSafe(phases)).is_err() {
+    })
+}
+
+/// Runs the phases of a world, and ends the planted bug. `choices` describes the world in the report.
+pub(super) fn run_world(mut world: World, choices: String, phases: impl FnOnce(&mut World)) -> Report {
+    if catch_unwind(AssertUnwindSafe(|| phases(&mut world))).is_err() {
         world.defect(|| "a panic".to_owned());
     }
     plant(None);
-    let Scenario { mut totals, mut problems, .. } = world.encryption;
+    let Scenario { mut totals, mut problems, acted, .. } = world.encryption;
     world.defect.into_iter().for_each(|defect| problems.0.insert(0, (Check::Defect, defect)));
     (totals.seeds, totals.failed) = (1, u64::from(!problems.0.is_empty()));
     let trace = world.recorder.trace.finish();
-    Report { choices: described, trace, totals, problems: problems.0, lines: world.recorder.last_lines() }
+    Report { choices, trace, totals, problems: problems.0, acted, lines: world.recorder.last_lines() }
 }
 
 impl World {
@@ -147,7 +151,7 @@ impl World {
         false
     }
 
-    fn check_silence(&mut self) {
+    pub(super) fn check_silence(&mut self) {
         self.recorder.note(|| "phase: silence".to_owned());
         // A device searches again for keys that it lacks, with ever longer pauses.
         let is_searching = self.encryption.live_devices().into_iter().any(|index| {

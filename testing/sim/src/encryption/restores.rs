@@ -8,18 +8,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bytes::Bytes;
 use iris_client_core::{ClientCore, ClientEvent, EncryptionQuery, LossCause, Query};
 use iris_store_local::SimDisk;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
-use iris_types::{Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Seq, UserId};
+use iris_types::{Change, ConversationId, GroupChange, MessageId, Seq, UserId};
 
 use super::messages::Committed;
-use super::traffic::SentKeyEvent;
+use super::traffic::{KeyLogs, SentKeyEvent};
 use super::{Check, Scenario};
+use crate::device::user_name;
 use crate::world::World;
-
-/// Checks that take each `seq`, key event and prekey to be used once.
-const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6];
 
 /// The members of a key epoch, each with the beginning of the identity hash.
 pub(super) type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
@@ -27,14 +26,20 @@ pub(super) type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
 /// The messages and changes that a restore has lost, each with the readers that it had.
 pub(super) type Lost = Vec<(Committed, Readers)>;
 
-/// The hash of each key event.
-type KeyLogs = BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>;
-
 /// The server's disks at one moment, with the ends of its conversations and its key logs.
 pub(super) struct Backup {
     disks: Vec<SimDisk>,
     ends: BTreeMap<ConversationId, Seq>,
     key_logs: KeyLogs,
+    /// The records of key backups that the server had stored.
+    records: BTreeSet<Bytes>,
+}
+
+/// The losses of a restore.
+pub(super) struct Restore {
+    pub(super) messages: Lost,
+    /// The ids of the acknowledged messages among them.
+    pub(super) acknowledged: BTreeSet<MessageId>,
 }
 
 fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
@@ -89,10 +94,12 @@ impl World {
         self.crash_server(false);
         let disks =
             Vec::from_iter([&self.storage].into_iter().chain(&self.other_storages).map(|it| it.disk.copy()));
+        let stored = self.encryption.wire.records.iter().filter(|(_, is_stored)| **is_stored);
         Backup {
             disks,
             ends: self.encryption.messages.ends(),
             key_logs: self.encryption.wire.key_logs.clone(),
+            records: stored.map(|((.., record), _)| record.clone()).collect(),
         }
     }
 
@@ -104,6 +111,9 @@ impl World {
             [&mut self.storage].into_iter().chain(&mut self.other_storages).zip(backup.disks)
         {
             storage.disk = disk;
+        }
+        for ((.., record), is_stored) in &mut self.encryption.wire.records {
+            *is_stored = backup.records.contains(record);
         }
         let mut ends = self.encryption.messages.ends();
         ends.iter_mut().for_each(|(id, end)| *end = backup.ends.get(id).copied().unwrap_or_default());
@@ -132,7 +142,7 @@ impl World {
             let Some(written) = scenario.messages.text(message.id) else { continue }; // It is a change of a group.
             let device = &scenario.devices[written.device];
             // A message without an acknowledgement is still in the outbox, and has a result of its own.
-            if device.is_off || !device.shown.contains_key(&message.id) {
+            if device.is_off || !device.shown.contains_key(&message.id) || scenario.is_deleted(message.id) {
                 continue;
             }
             let losses = self.devices[written.device].core.iter().flat_map(ClientCore::losses);
@@ -142,7 +152,8 @@ impl World {
             let has_text = report
                 .as_ref()
                 .and_then(|lost| lost.body.as_ref())
-                .is_some_and(|it| *it.bytes() == written.text);
+                .is_some_and(|it| *it.bytes() == written.text)
+                || scenario.is_change(message.id);
             let is_right = match (counts.get(&message.id), report.as_ref().map(|lost| lost.cause)) {
                 (Some(1), None) => true,
                 (None, Some(LossCause::ReadersChanged)) => {
@@ -201,15 +212,26 @@ impl World {
 impl Scenario {
     /// Takes the conversations in `ends` back to those seqs, and the key logs to `key_logs`. Returns what is lost.
     pub(super) fn lose(&mut self, ends: &BTreeMap<ConversationId, Seq>, key_logs: KeyLogs) -> Lost {
+        self.note_access();
         let lost = self.messages.cut(ends).into_iter().map(|message| {
             let readers = readers_of(self.wire.epoch_of(message.conversation, &message.body));
             (message, readers)
         });
         let lost: Lost = lost.collect();
-        self.wire.key_logs = key_logs;
-        self.problems.1 = WITHOUT_RESTORES;
+        self.wire.go_back_to(key_logs);
         self.is_restored = true;
         lost
+    }
+
+    /// Records the messages to which users have access now. They keep the keys, even if the restore loses their admission.
+    fn note_access(&mut self) {
+        let mut granted = Vec::new();
+        for user in (0..self.people.len()).map(user_name) {
+            let messages =
+                self.messages.encrypted().filter(|message| self.messages.had_access(&user, message));
+            granted.extend(messages.map(|message| (user.clone(), message.id)));
+        }
+        self.messages.granted.extend(granted);
     }
 
     /// Records the members whom a loss has brought back. Returns the ids of the acknowledged messages in it.

@@ -5,6 +5,7 @@
 //! | all that a user's devices ever stored | messages from while the user was not a member, except earlier ones if the history was ever open |
 //! | all that a device stored whose key has left the device list | messages after a key event that names the new list, and those of the last phase |
 //! | those of a new identity that had no keys | messages for the former identity, unless the history was ever open |
+//! | those of a new identity, or of a user whom it has let in | messages below the floor, also of an open history. This is I1 |
 //! | the storage of a device at one moment, without a key backup | messages that it had shown, and those after its next re-key |
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +14,7 @@ use iris_e2ee::{DeviceList, ListMark};
 use iris_types::{BodyKind, ConversationId, KeyEventNumber, MessageId, UserId};
 
 use super::device_lists::States;
+use super::floors::Floors;
 use super::holdings::Holdings;
 use super::messages::{Committed, Phase};
 use super::thief::Thief;
@@ -26,9 +28,10 @@ const THEFTS_MAX: usize = 2;
 /// Time in milliseconds after which every device re-keys when it writes.
 const RE_KEY_MS: u64 = 3 * 24 * 3_600_000;
 
-/// The device lists of all users, and the states of them that each key event names.
+/// The device lists of all users, the states of them that each key event names, and the floors that follow from those.
 pub(super) struct Lists {
     pub(super) states: BTreeMap<UserId, States>,
+    pub(super) floors: BTreeMap<ConversationId, Floors>,
     marks: BTreeMap<(ConversationId, UserId), BTreeMap<KeyEventNumber, ListMark>>,
 }
 
@@ -106,9 +109,13 @@ impl Scenario {
     pub(super) fn lists(&self) -> Lists {
         let states =
             self.wire.device_lists.iter().map(|(user, entries)| (user.clone(), entries.states(user)));
-        let mut lists = Lists { states: states.collect(), marks: BTreeMap::new() };
-        // The marks matter only if a key has left a device list.
+        let mut lists = Lists { states: states.collect(), floors: BTreeMap::new(), marks: BTreeMap::new() };
+        // Marks and floors matter only if a key has left a device list.
         let has_withdrawals = self.people.iter().any(|person| person.has_lost_keys);
+        // The presets have no intruders, and a new identity there reads what the admissions grant.
+        if has_withdrawals && self.choices.swarm.is_some() {
+            lists.floors = self.floors();
+        }
         let events = self.wire.key_logs.values().filter_map(|hash| self.wire.key_events.get(hash));
         for event in events.filter(|_| has_withdrawals) {
             for (user, mark) in event.marks() {
@@ -129,16 +136,31 @@ impl Scenario {
 
     fn check_user(&mut self, person: usize, lists: &Lists) {
         let user = user_name(person);
-        let forbidden = self.select(|Committed { conversation, seq, .. }| {
-            let is_open = || self.messages.open_histories(*conversation).contains(&true);
-            let has_access = self.messages.was_member(*conversation, &user, *seq)
-                || self.messages.is_member_after(*conversation, &user, *seq) && is_open();
-            !has_access
-        });
-        if !forbidden.is_empty() {
-            // The records of the key backup add nothing, because their root keys were stored before.
-            self.attempt(&user.to_string(), Thief::new(self.holdings_of(person)), &forbidden, lists);
-        }
+        let forbidden = self.select(|message| !self.messages.had_access(&user, message));
+        // The records of the key backup add nothing, because their root keys were stored before.
+        let holdings = self.holdings_of(person);
+        self.attempt(Check::E2, &user.to_string(), Thief::new(holdings.clone()), &forbidden, lists);
+        let earlier = self.below_floor(&user, |_| true, lists);
+        self.attempt(
+            Check::I1,
+            &format!("{user}, whom a new identity has let in,"),
+            Thief::new(holdings),
+            &earlier,
+            lists,
+        );
+    }
+
+    /// Returns the messages below each floor that a user has had with a device list that `counts`.
+    fn below_floor(
+        &self,
+        user: &UserId,
+        counts: impl Fn(Option<ListMark>) -> bool,
+        lists: &Lists,
+    ) -> BTreeSet<MessageId> {
+        let is_hidden = |message: &Committed| {
+            lists.floors.get(&message.conversation).is_some_and(|it| it.hides(message, user, &counts))
+        };
+        self.select(is_hidden)
     }
 
     fn check_former_device(&mut self, index: usize, lists: &Lists) {
@@ -161,7 +183,7 @@ impl Scenario {
                 lists.named(message.conversation, &user, message.body.key_event().unwrap_or_default());
             named.any(|mark| states.position(mark) >= Some(withdrawal)) || self.phase(message) == Phase::Last
         });
-        self.attempt(&format!("the former d{index}"), thief, &forbidden, lists);
+        self.attempt(Check::E2, &format!("the former d{index}"), thief, &forbidden, lists);
     }
 
     fn check_new_identity(&mut self, index: usize, lists: &Lists) {
@@ -181,7 +203,10 @@ impl Scenario {
             marks.iter().any(|(named, mark)| *named == user && is_former(*mark))
                 && !self.messages.open_histories(message.conversation).contains(&true)
         });
-        self.attempt(&format!("the new identity of d{index}"), thief, &forbidden, lists);
+        let earlier = self.below_floor(&user, |list| list.is_some_and(is_own), lists);
+        let name = format!("the new identity of d{index}");
+        self.attempt(Check::I1, &name, Thief::new(device.holdings.clone()), &earlier, lists);
+        self.attempt(Check::E2, &name, thief, &forbidden, lists);
     }
 
     fn check_theft(&mut self, Theft { device, holdings, earlier, known }: Theft, lists: &Lists) {
@@ -205,10 +230,10 @@ impl Scenario {
             .select(|message| self.phase(message) == Phase::Last && re_keyed.contains(&message.conversation));
         let earlier = self.select(|message| earlier.contains(&message.id));
         let name = format!("the thief of d{device}");
-        self.attempt(&name, Thief::new(holdings.clone()), &later, lists);
+        self.attempt(Check::E2, &name, Thief::new(holdings.clone()), &later, lists);
         let mut thief = Thief::new(holdings);
         (thief.uses_signed_prekeys, thief.searches_exporters) = (false, true);
-        self.attempt(&name, thief, &earlier, lists);
+        self.attempt(Check::E2, &name, thief, &earlier, lists);
     }
 
     fn phase(&self, message: &Committed) -> Phase {
@@ -219,7 +244,14 @@ impl Scenario {
         self.messages.encrypted().filter(|message| is_wanted(message)).map(|message| message.id).collect()
     }
 
-    fn attempt(&mut self, name: &str, mut thief: Thief, forbidden: &BTreeSet<MessageId>, lists: &Lists) {
+    fn attempt(
+        &mut self,
+        check: Check,
+        name: &str,
+        mut thief: Thief,
+        forbidden: &BTreeSet<MessageId>,
+        lists: &Lists,
+    ) {
         let messages: Vec<_> =
             self.messages.encrypted().filter(|message| forbidden.contains(&message.id)).collect();
         self.totals.attempts += messages.len() as u64;
@@ -232,7 +264,7 @@ impl Scenario {
                 author.is_some_and(|author| keys.decrypt(message.id, author, &message.body))
             };
             if let Some(message) = messages.iter().find(opens) {
-                self.problems.add(Check::E2, format!("{name} decrypts {message}"));
+                self.problems.add(check, format!("{name} decrypts {message}"));
             }
         }
     }

@@ -1,54 +1,21 @@
-//! Checks T1: every device shows each conversation as the server's log has it, with all edits, reactions and deletions.
+//! Checks T1, and the parts of I1 and I3 that people see: every device shows each conversation as the server's log has it.
 //!
-//! It does not matter if the device was there all the time, is new, was restored, or has got its keys late. The checker folds
-//! the log by its own rules.
+//! It does not matter if the device was there all the time, is new, was restored, or has got its keys late. `folding.rs` says
+//! what an item may show.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use iris_client_core::{
-    Anchor, ClientEvent, Content, Item, ItemKind, Reference, TimelineNotice, TimelineQuery,
-};
+use iris_client_core::{Anchor, ClientEvent, Content, Item, ItemKind, TimelineNotice, TimelineQuery};
 use iris_types::limits::PAGE_ITEMS_MAX;
-use iris_types::{ConversationId, MessageId, Seq, UserId};
+use iris_types::{ConversationId, Seq};
 
-use super::messages::Committed;
+use super::folding::Folding;
+use super::secrecy::Lists;
 use super::{Check, Scenario};
 use crate::world::World;
 
 /// Maximum number of times that devices read their pages. Each look closes at least one hole in a history.
 const LOOKS_MAX: usize = 64;
-
-/// A line of a conversation, as the check compares it.
-#[derive(Debug, PartialEq, Eq)]
-enum Line {
-    Message {
-        text: String,
-        is_edited: bool,
-        reply_to: Option<MessageId>,
-        /// Pairs of an emoji and a user.
-        reactions: BTreeSet<(String, UserId)>,
-    },
-    Deleted,
-    /// Anything else that a device shows.
-    Other(String),
-}
-
-fn line_of(item: &Item) -> Line {
-    match &item.kind {
-        ItemKind::Message(message) if !item.is_doubtful => Line::Message {
-            text: message.text.clone(),
-            is_edited: message.is_edited,
-            reply_to: message.reply_to.as_ref().and_then(|quote| quote.id),
-            reactions: message
-                .reactions
-                .iter()
-                .flat_map(|reaction| reaction.users.iter().map(|user| (reaction.emoji.clone(), user.clone())))
-                .collect(),
-        },
-        ItemKind::Deleted { .. } => Line::Deleted,
-        other => Line::Other(format!("{other:?}")),
-    }
-}
 
 impl Scenario {
     pub(crate) fn note_page(&mut self, index: usize, notice: &ClientEvent) {
@@ -56,48 +23,6 @@ impl Scenario {
             self.contents.pages.insert((index, page.conversation), page.clone());
         }
     }
-
-    /// Returns the lines that the log of a conversation stands for.
-    fn expected_lines(&self, conversation: ConversationId) -> Vec<(Option<Seq>, Line)> {
-        let committed = self.messages.encrypted().filter(|message| message.conversation == conversation);
-        let log = Vec::from_iter(
-            committed.filter_map(|message| Some((message, self.contents.by_id.get(&message.id)?))),
-        );
-        log.iter()
-            .filter_map(|(message, content)| Some((Some(message.seq), fold(message, content, &log)?)))
-            .collect()
-    }
-}
-
-/// Returns the line of a message, `None` for a change of another one.
-fn fold(message: &Committed, content: &Content, log: &[(&Committed, &Content)]) -> Option<Line> {
-    let Content::Message { text, reply_to, .. } = content else { return None };
-    let name = Reference::Sent { from: message.author.clone(), id: message.id };
-    let mut edits = BTreeMap::new();
-    let mut reactions: BTreeMap<&UserId, BTreeMap<(u64, MessageId), &Vec<String>>> = BTreeMap::new();
-    for (change, content) in log.iter().filter(|(_, content)| content.target() == Some(&name)) {
-        match content {
-            // Only authors and admins delete in these worlds.
-            Content::Deletion { .. } => return Some(Line::Deleted),
-            Content::Edit { version, text, .. } => _ = edits.insert((*version, change.id), text),
-            Content::Reaction { version, emoji, .. } => {
-                reactions.entry(&change.author).or_default().insert((*version, change.id), emoji);
-            }
-            _ => {}
-        }
-    }
-    let mut pairs = BTreeSet::new();
-    for (user, versions) in reactions {
-        let emoji = versions.into_values().next_back().into_iter().flatten();
-        pairs.extend(emoji.map(|emoji| (emoji.clone(), user.clone())));
-    }
-    let edit = edits.into_values().next_back();
-    Some(Line::Message {
-        text: edit.unwrap_or(text).clone(),
-        is_edited: edit.is_some(),
-        reply_to: if let Some(Reference::Sent { id, .. }) = reply_to { Some(*id) } else { None },
-        reactions: pairs,
-    })
 }
 
 impl World {
@@ -120,35 +45,53 @@ impl World {
     }
 
     pub(super) fn check_timelines(&mut self) {
+        let lists = self.encryption.lists();
         for index in self.encryption.live_devices() {
-            let user = &self.devices[index].user;
-            for with in self.encryption.messages.targets_of(user, true) {
-                let conversation = with.conversation(user);
-                let scenario = &mut self.encryption;
-                let mut expected = scenario.expected_lines(conversation);
-                let page = scenario
-                    .contents
-                    .pages
-                    .get(&(index, conversation))
-                    .map_or(&[][..], |page| &page.items[..]);
-                if page.len() >= PAGE_ITEMS_MAX {
-                    expected.retain(|(seq, _)| *seq >= page[0].seq);
-                }
-                let items = page.iter().filter(|item| !matches!(item.kind, ItemKind::Change(_)));
-                let shown = Vec::from_iter(items.map(|item| (item.seq, line_of(item))));
-                scenario.totals.lines += shown.len() as u64;
-                if let Some(at) =
-                    (0..shown.len().max(expected.len())).find(|at| shown.get(*at) != expected.get(*at))
-                {
-                    let text = format!(
-                        "d{index} shows {:?} in {conversation} for {:?}",
-                        shown.get(at),
-                        expected.get(at)
-                    );
-                    scenario.problems.add(Check::T1, text);
+            let user = self.devices[index].user.clone();
+            for with in self.encryption.messages.targets_of(&user, true) {
+                let conversation = with.conversation(&user);
+                let page = self.encryption.contents.pages.get(&(index, conversation));
+                let items = page.map(|page| page.items.clone()).unwrap_or_default();
+                self.encryption.totals.lines += items.len() as u64;
+                for (check, text) in self.judge_page(index, conversation, &items, &lists) {
+                    self.encryption.problems.add(check, format!("d{index} {text}"));
                 }
             }
         }
+    }
+
+    /// Returns the problems of the newest items of a conversation.
+    fn judge_page(
+        &self,
+        index: usize,
+        conversation: ConversationId,
+        items: &[Item],
+        lists: &Lists,
+    ) -> Vec<(Check, String)> {
+        let scenario = &self.encryption;
+        let mut problems = Vec::new();
+        if !items.is_sorted_by(|one, other| one.seq < other.seq) {
+            problems.push((Check::T1, format!("shows {conversation} out of order, or with an unsent item")));
+        }
+        for item in items.iter().filter(|item| !matches!(item.kind, ItemKind::Change(_))) {
+            let message = item.seq.and_then(|seq| scenario.messages.at(conversation, seq));
+            match message.filter(|message| item.id == Some(message.id) && item.from == message.author) {
+                Some(message) => problems.extend(Folding::new(self, index, message, lists).judge(item).err()),
+                None => problems.push((Check::T1, format!("shows {item:?}, which {conversation} lacks"))),
+            }
+        }
+        let first = items.first().and_then(|item| item.seq).filter(|_| items.len() >= PAGE_ITEMS_MAX);
+        let shown = BTreeSet::from_iter(items.iter().filter_map(|item| item.seq));
+        let missing = scenario.messages.encrypted().filter(|message| {
+            message.conversation == conversation
+                && message.seq >= first.unwrap_or(Seq::ZERO)
+                && !shown.contains(&message.seq)
+                && matches!(scenario.contents.by_id.get(&message.id), Some(Content::Message { .. }))
+        });
+        for message in missing {
+            problems.extend(Folding::new(self, index, message, lists).judge_absence().err());
+        }
+        problems
     }
 
     fn ask_for_pages(&mut self) {

@@ -13,6 +13,9 @@ use super::device_lists::Entries;
 use crate::frame_recorder::PartialFrame;
 use crate::network::LinkId;
 
+/// The hash of each key event.
+pub(super) type KeyLogs = BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>;
+
 /// A key event that a device has sent. The worlds are so small that none has parts.
 #[derive(Clone)]
 pub(super) struct SentKeyEvent {
@@ -87,16 +90,21 @@ pub(super) struct Wire {
     pub(super) active_at: u64,
     /// Time of the last request that a device has made by itself.
     pub(super) asked_at: u64,
-    /// All encrypted bodies with their authors, also those that were refused.
-    pub(super) bodies: BTreeMap<(ConversationId, MessageId, KeyEventNumber), (UserId, Body)>,
-    /// The body that was made with each sender key, by conversation, key event, leaf and generation.
-    pub(super) used_keys: BTreeMap<(ConversationId, KeyEventNumber, u32, u32), Vec<Body>>,
+    /// Number of restores so far. After each, messages are encrypted anew, and the numbers of key events are used again.
+    pub(super) restores: u32,
+    /// All encrypted bodies with their authors, also those that were refused. The last part of the key is `restores`.
+    pub(super) bodies: BTreeMap<(ConversationId, MessageId, KeyEventNumber, u32), (UserId, Body)>,
+    /// The bodies that were made with each sender key, by the hash of its key event, its leaf and its generation.
+    pub(super) used_keys: BTreeMap<([u8; 32], u32, u32), Vec<Body>>,
+    /// Number of key events that restores have lost under each number.
+    pub(super) lost_key_events: BTreeMap<(ConversationId, KeyEventNumber), usize>,
     /// All key events by their hashes, also those that were refused.
     pub(super) key_events: BTreeMap<[u8; 32], SentKeyEvent>,
     /// The hashes in each key log.
-    pub(super) key_logs: BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>,
+    pub(super) key_logs: KeyLogs,
     pub(super) device_lists: BTreeMap<UserId, Entries>,
     pub(super) signed_prekeys: BTreeMap<(UserId, DeviceId), Bytes>,
+    /// The one-time prekeys that were given out since the last restore.
     pub(super) given_prekeys: BTreeSet<Bytes>,
     /// All records of key backups, each with `true` if the server has stored it.
     pub(super) records: BTreeMap<(UserId, ConversationId, KeyEventNumber, Bytes), bool>,
@@ -104,6 +112,16 @@ pub(super) struct Wire {
 }
 
 impl Wire {
+    /// Takes the key logs back to those of a backup.
+    pub(super) fn go_back_to(&mut self, key_logs: KeyLogs) {
+        for place in self.key_logs.keys().filter(|place| !key_logs.contains_key(place)) {
+            *self.lost_key_events.entry(*place).or_default() += 1;
+        }
+        self.key_logs = key_logs;
+        self.restores += 1;
+        self.given_prekeys.clear();
+    }
+
     /// Returns the key events that clients have written into a key log, ascending.
     pub(super) fn key_log(
         &self,

@@ -44,7 +44,7 @@ impl World {
     }
 
     /// Destroys all devices of a user, who signs in on a new one, and may remove the others there.
-    fn wipe(&mut self, person: usize) {
+    pub(super) fn wipe(&mut self, person: usize) {
         self.recorder.note(|| format!("{} loses all storage", user_name(person)));
         // E2 relies on all removals coming before the last messages.
         let tidies_up = self.is_traffic && self.random.bool();

@@ -123,7 +123,13 @@ impl Scenario {
         let (Some(named), Ok(header)) = (body.key_event(), Header::of(body.bytes())) else {
             return self.problems.add(Check::E7, format!("d{index} sends {body:?}, which is not encrypted"));
         };
-        let (_, first) = self.wire.bodies.entry((conversation, id, named)).or_insert((user, body.clone()));
+        let mut earlier =
+            self.wire.bodies.range((conversation, id, named, 0)..=(conversation, id, named, u32::MAX));
+        if earlier.any(|(_, (_, earlier))| earlier == body) {
+            return;
+        }
+        let attempt = (conversation, id, named, self.wire.restores);
+        let (_, first) = self.wire.bodies.entry(attempt).or_insert((user, body.clone()));
         // A hostile server can use the number of a key event twice.
         if self.attacker.is_active {
             return;
@@ -132,8 +138,9 @@ impl Scenario {
             self.problems.add(Check::E4, format!("d{index} sends other bytes for {id} after {named:?}"));
         }
         let epoch = self.wire.epoch_of(conversation, body).map_or(named, |event| event.number);
-        let bodies =
-            self.wire.used_keys.entry((conversation, epoch, header.leaf, header.generation)).or_default();
+        // The device has made the body before a restore that has lost its key event.
+        let Some(hash) = self.wire.key_logs.get(&(conversation, epoch)) else { return };
+        let bodies = self.wire.used_keys.entry((*hash, header.leaf, header.generation)).or_default();
         if !bodies.contains(body) {
             // Two copies of a storage have the same sender keys. Then the salts have to differ.
             let salt = |body: &Body| body.bytes().get(17..29).map(<[u8]>::to_vec);
@@ -177,6 +184,7 @@ impl Scenario {
                 if self.messages.at(conversation, seq).is_none() {
                     self.messages.note_committed(event);
                     self.note_overlap(conversation, seq);
+                    self.note_group_switches(conversation, seq);
                 }
             }
         }

@@ -147,7 +147,7 @@ impl Scenario {
     /// Checks the texts that users have written after their devices had shown a removal, or a message of a device that
     /// knew of it. The first kind must not be encrypted for the removed user, the second not without an alarm.
     pub(super) fn check_hidden_removals(&mut self) {
-        for (group, id, named) in self.wire.bodies.keys() {
+        for (group, id, named, _) in self.wire.bodies.keys() {
             let Some(written) = self.messages.text(*id) else { continue }; // No user has written it.
             let index = written.device;
             let Some(fork) = self.attacker.forks.get(&(index, *group)) else { continue }; // Nothing was hidden.
