@@ -178,14 +178,39 @@ fn chosen_id_that_is_sent_twice_is_one_message_unless_the_text_differs() {
     assert_quiet(&world);
 }
 
+/// Lets alice and bob write to each other once a day.
+fn chat_daily(world: &mut World, days: usize) {
+    for _ in 0..days {
+        world.pass_ms(24 * 3_600_000);
+        world.calm();
+        say(world, 1, &to("alice"), "x");
+        say(world, 0, &to("bob"), "x");
+    }
+}
+
 #[test]
-fn device_with_a_key_backup_re_keys_only_if_the_key_epoch_is_a_day_old() {
+fn chat_in_which_everybody_has_a_box_gets_a_regular_re_key_once_a_week() {
     let mut world = world_of(&["alice", "bob"]);
     (0..101).for_each(|_| say(&mut world, 0, &to("bob"), "x"));
+    chat_daily(&mut world, 6);
     assert_eq!(world.server.key_log(direct()).kinds(), [CREATED]);
+    chat_daily(&mut world, 22);
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REKEYED, REKEYED, REKEYED, REKEYED]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn chat_with_a_member_without_a_box_gets_a_regular_re_key_after_a_day() {
+    let mut world = world_of(&["alice"]);
+    world.add_encrypted(
+        "bob",
+        "phone",
+        EncryptionConfig { key_backup: false, ..EncryptionConfig::default() },
+    );
+    world.calm();
+    say(&mut world, 0, &to("bob"), "x");
     world.pass_ms(24 * 3_600_000);
     world.calm();
-    say(&mut world, 1, &to("alice"), "x");
     say(&mut world, 0, &to("bob"), "x");
     assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REKEYED]);
     assert_quiet(&world);

@@ -7,8 +7,8 @@ use iris_e2ee::{
 };
 use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
 use iris_types::limits::{
-    DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS, SMALL_CONVERSATION_USERS_MAX,
-    WELCOME_WAIT_MS,
+    BOXED_RE_KEY_MS, DEVICES_PER_USER_MAX, MLS_GROUP_DEVICES_MAX, RE_KEY_PERIODS,
+    SMALL_CONVERSATION_USERS_MAX, WELCOME_WAIT_MS,
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ErrorCode, KeyEventNumber, Target, Timestamp, UserId};
@@ -105,7 +105,7 @@ impl Conversation {
         });
         let lacks_boxes = self.lacks_boxes(w, &next);
         let is_due = lacks_boxes && self.has_sends
-            || self.planning.is_regular && self.needs_regular_re_key(w)
+            || self.planning.is_regular && self.needs_regular_re_key(w, &next)
             || self.record.must_re_key
             || self.needs_own_signature(&next, &roster);
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
@@ -390,10 +390,15 @@ impl Conversation {
 
     /// Returns `true` if the end of this device's period needs a key event although nothing has changed. With a key backup
     /// that depends on the age of the key epoch, because a thief of this device would also have the secrets that open its boxes.
-    fn needs_regular_re_key(&self, w: &Work<'_>) -> bool {
+    /// Where every member has a box, a re-key locks out no thief at all, and only limits what one root key opens.
+    fn needs_regular_re_key(&self, w: &Work<'_>, next: &Admissions) -> bool {
         let Some((epoch, (age_ms, _))) = self.epochs.get(&self.record.epoch).zip(self.period(w)) else {
             return true; // The device is outside the key epoch.
         };
+        let mut members =
+            next.users.iter().filter(|(_, terms)| terms.since.is_some() && terms.list.is_some());
+        let has_all_boxes = members.all(|(user, terms)| self.box_key(w, user, *terms).is_some());
+        let age_ms = if has_all_boxes { age_ms.max(BOXED_RE_KEY_MS) } else { age_ms };
         !w.users.config().key_backup || w.cx.time.millis_since(epoch.began_at) >= age_ms
     }
 

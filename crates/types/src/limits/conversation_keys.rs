@@ -65,3 +65,5 @@ pub const RE_KEY_PERIODS: [(usize, u64, u32); 3] = [
     (256, 7 * 24 * 3_600_000, u32::MAX),
     (usize::MAX, 30 * 24 * 3_600_000, u32::MAX),
 ];
+/// Least age in milliseconds at which a key epoch gets a regular re-key if every member has a box.
+pub const BOXED_RE_KEY_MS: u64 = 7 * 24 * 3_600_000;
