@@ -263,6 +263,8 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   assert.equal((await reach(stolen, ({ status }) => status === 'stopped')).reason.code, 'device_revoked');
   assert.equal((await paul.encryption.contact('olga')).devices.length, 1);
   await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');
+  await olga.click('.bubble-doubt summary:has-text("Sent from a lost or unverified device")');
+  await olga.waitForSelector('.bubble-doubt[open]:has-text("This may not be from you")');
   await olga.waitForSelector('.chat-row:has-text("Sender not verified: from the thief")');
   await olga.reload();
   await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');

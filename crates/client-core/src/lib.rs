@@ -71,8 +71,8 @@ pub use iris_client_keys::{
     OwnDevice, Trust, WaitReason,
 };
 pub use iris_client_timeline::{
-    Anchor, ChatSummary, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch, Sending,
-    TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
+    Anchor, ChatSummary, Doubt, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch,
+    Sending, TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
 };
 pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 

@@ -20,6 +20,8 @@ pub struct TargetFacts {
     pub edits: Vec<(Seq, MessageId)>,
     /// Greatest version of an edit, 0 if there is none.
     pub edit_version: u64,
+    /// `true` if the edit that has the latest text is doubtful.
+    pub has_doubtful_edit: bool,
     /// Version of this user's reaction, 0 if there is none.
     pub own_reaction_version: u64,
     pub expires_at: Option<Timestamp>,
@@ -103,6 +105,7 @@ impl Transaction<'_> {
             is_deleted: message.is_deleted(),
             edits: edits.iter().filter(|edit| edit.base == base).map(|edit| (edit.seq, edit.id)).collect(),
             edit_version: edits.iter().map(version).max().unwrap_or(0),
+            has_doubtful_edit: edits.last().is_some_and(|edit| edit.is_doubtful),
             own_reaction_version: own.map_or(0, version),
             expires_at: message.expires_at,
         }))

@@ -3,7 +3,7 @@
 use iris_client_base::{Content, Reference};
 use iris_types::{Body, BodyKind, UserId};
 
-use super::item::{ItemKind, MessageItem, Reaction};
+use super::item::{Doubt, ItemKind, MessageItem, Reaction};
 use super::relations::Relations;
 use super::rows::{Legibility, is_doubtful};
 
@@ -30,17 +30,33 @@ pub(super) fn fold(author: &UserId, body: &Body, relations: &Relations) -> Folde
         _ if body.kind().is_local() => return only(ItemKind::Unreadable(BodyKind::UNSUPPORTED)),
         _ => return only(ItemKind::Custom(body.clone())),
     };
-    let edited = relations.edits.last().and_then(|edit| edit.texts.first());
+    let mut versions = relations.edits.iter().rev().filter_map(|edit| edit.texts.first());
+    let edited = versions.next();
+    let doubt = doubt(body, relations);
     let message = MessageItem {
+        earlier_text: (doubt == Some(Doubt::Edit)).then(|| versions.next().unwrap_or(&text).clone()),
         text: edited.cloned().unwrap_or(text),
         file,
         is_edited: edited.is_some(),
         reactions: reactions(relations),
+        doubt,
         ..MessageItem::default()
     };
-    let has_doubtful_change = relations.edits.iter().chain(&relations.reactions).any(|it| it.is_doubtful);
-    let is_doubtful = is_doubtful(body) || has_doubtful_change;
+    let is_doubtful = doubt.is_some();
     Folded { kind: ItemKind::Message(Box::new(message)), is_doubtful, reply_to }
+}
+
+/// Returns the part of a message that is in doubt. Of several, it is the one that matters most to a reader.
+fn doubt(body: &Body, relations: &Relations) -> Option<Doubt> {
+    if is_doubtful(body) {
+        Some(Doubt::Message)
+    } else if relations.edits.last().is_some_and(|edit| edit.is_doubtful) {
+        Some(Doubt::Edit)
+    } else if relations.has_doubted_deletion() {
+        Some(Doubt::Deletion)
+    } else {
+        relations.reactions.iter().any(|reaction| reaction.is_doubtful).then_some(Doubt::Reaction)
+    }
 }
 
 /// Groups the reactions by emoji. The order is that of the emoji's bytes, so that it does not change with their users.

@@ -76,6 +76,24 @@ pub struct MessageItem {
     pub file: Option<FileInfo>,
     pub is_edited: bool,
     pub reactions: Vec<Reaction>,
+    /// The reason for [`Item::is_doubtful`].
+    pub doubt: Option<Doubt>,
+    /// With [`Doubt::Edit`]: the last version of the text that is beyond doubt, with its markers.
+    pub earlier_text: Option<String>,
+}
+
+/// The part of a message that somebody else than its author may have made, for example on a lost device.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Doubt {
+    /// The message itself.
+    Message,
+    /// The edit that has its latest text.
+    Edit,
+    /// A deletion, which has therefore not erased the message.
+    Deletion,
+    /// One of its reactions.
+    Reaction,
 }
 
 /// An emoji, and the users who have reacted with it, ascending by name.

@@ -112,7 +112,7 @@ pub use api::{
 };
 pub use current::{current_body, item_key};
 pub use facts::TargetFacts;
-pub use item::{Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
+pub use item::{Doubt, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
 pub use jobs::Timeline;
 pub use search::nfkd;
 pub use table::Outputs;

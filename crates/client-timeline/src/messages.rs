@@ -144,6 +144,13 @@ impl Transaction<'_> {
         if is_early || self.is_clock_disputed && !(is_known && arrived.named.is_readable) {
             self.note_stub(arrived.name.conversation, seq);
         }
+        // The server has nothing left to check, so the item is not fetched again for the same doubt.
+        if let Some(stored) =
+            arrived.occupant.as_ref().filter(|it| arrived.is_recheck && it.has_name(arrived.name))
+        {
+            let checked = Message { epoch: stored.epoch.max(stub.epoch), ..stored.clone() };
+            self.put_item(arrived.name, &checked, Some(stored));
+        }
         if is_known || is_deleted_edit {
             return;
         }
@@ -189,13 +196,6 @@ impl Transaction<'_> {
     fn take_hidden(&mut self, mut arrived: Arrived<'_>, message: &Message) {
         self.claim_name(&mut arrived, message);
         self.schedule_expiry(arrived.name, message);
-        // The device that has written the relation was reported as lost meanwhile.
-        let is_withdrawn = arrived.is_recheck && message.entry.body.kind() == BodyKind::REJECTED;
-        if let Some(target) = arrived.named.target.as_ref().filter(|_| is_withdrawn) {
-            let mut named = self.named(target);
-            named.relations.retract(&arrived.name.from, arrived.name.id);
-            self.relations_changed(target, named);
-        }
     }
 
     fn take_relation(&mut self, mut arrived: Arrived<'_>, message: &Message, content: Content) {
@@ -235,14 +235,20 @@ impl Transaction<'_> {
             Content::Reaction { version, emoji, .. } => {
                 named.relations.add_reaction(revision(version, emoji), arrived.is_recheck);
             }
-            Content::Deletion { .. } => self.take_deletion(message, &target, &mut named),
+            Content::Deletion { .. } => self.take_deletion(message, &target, &mut named, arrived.is_recheck),
             _ => return,
         }
         self.relations_changed(&target, named);
     }
 
     /// Adds a deletion by the author, or one that the server has allowed in a group.
-    fn take_deletion(&mut self, message: &Message, target: &MessageName, named: &mut Named) {
+    fn take_deletion(
+        &mut self,
+        message: &Message,
+        target: &MessageName,
+        named: &mut Named,
+        is_recheck: bool,
+    ) {
         let by = &message.entry.from;
         let deletion = |unconfirmed| Deletion {
             by: by.clone(),
@@ -250,12 +256,12 @@ impl Transaction<'_> {
             is_doubtful: is_doubtful(&message.entry.body),
         };
         if *by == target.from {
-            named.relations.add_deletion(deletion(None));
+            named.relations.add_deletion(deletion(None), is_recheck);
         } else if !self.chat(target.conversation).is_some_and(|chat| matches!(chat.with, Target::Group(_))) {
             return;
         } else if message.number.is_some() {
             // This device knows whose message it has meant, also if a restore has moved that meanwhile.
-            named.relations.add_deletion(deletion(None));
+            named.relations.add_deletion(deletion(None), is_recheck);
         }
         let base = self.head.base;
         for removed in &message.entry.body.attributes().removes {
@@ -269,7 +275,7 @@ impl Transaction<'_> {
             } else {
                 named.note_removal(base, removed.seq);
                 if *by != target.from {
-                    named.relations.add_deletion(deletion(Some((base, removed.seq))));
+                    named.relations.add_deletion(deletion(Some((base, removed.seq))), is_recheck);
                 }
             }
         }
@@ -307,6 +313,9 @@ impl Transaction<'_> {
                 return self.put_item(name, message, stored);
             }
             named.relations.confirm_deletions((self.head.base, message.entry.seq));
+            if message.is_stub() {
+                named.relations.explain_stub();
+            }
         }
         let is_deleted = named.relations.deletion(&name.from).is_some();
         if is_deleted {

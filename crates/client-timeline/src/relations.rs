@@ -1,9 +1,11 @@
 //! The edits, reactions and deletions of one message. The result of adding them does not depend on their order.
 
+use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::limits::REMOVES_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{MessageId, Offset, Seq, UserId};
 
-use super::fields::record;
+use super::fields::{Field, record};
 
 /// The relations whose target is one message.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -12,7 +14,10 @@ pub(super) struct Relations {
     pub(super) edits: Vec<Revision>,
     /// The reaction with the greatest rank of each user, ascending by name.
     pub(super) reactions: Vec<Revision>,
+    /// The deletions that erase the message. A doubtful one has come before the doubt, or has found nothing to erase.
     deletions: Vec<Deletion>,
+    /// The deletions that have arrived in doubt. They only mark the message, because a thief may have made them.
+    doubted: Vec<Deletion>,
 }
 
 /// An edit or a reaction.
@@ -39,9 +44,29 @@ pub(super) struct Deletion {
     pub(super) is_doubtful: bool,
 }
 
-record!(Relations { edits, reactions, deletions });
 record!(Revision { by, id, seq, base, version, is_doubtful, texts });
 record!(Deletion { by, unconfirmed, is_doubtful });
+
+/// The relations are the last field of their rows. Those of release 0.3 end before `doubted`.
+impl Field for Relations {
+    fn put(&self, writer: &mut Writer) {
+        self.edits.put(writer);
+        self.reactions.put(writer);
+        self.deletions.put(writer);
+        if !self.doubted.is_empty() {
+            self.doubted.put(writer);
+        }
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        Ok(Self {
+            edits: Field::get(reader)?,
+            reactions: Field::get(reader)?,
+            deletions: Field::get(reader)?,
+            doubted: if reader.rest().is_empty() { Vec::new() } else { Field::get(reader)? },
+        })
+    }
+}
 
 impl Revision {
     const fn rank(&self) -> (Offset, u64, MessageId) {
@@ -59,7 +84,8 @@ impl Revision {
 }
 
 impl Relations {
-    /// Adds an edit of the message's author. Returns the oldest edit if there are more than one deletion can name.
+    /// Adds an edit of the message's author. If there are more than one deletion can name, it drops and returns the oldest.
+    /// It keeps the last one beyond doubt, so that a thief cannot push it out.
     pub(super) fn add_edit(&mut self, mut edit: Revision, is_recheck: bool) -> Option<Revision> {
         if let Some(at) = self.edits.iter().position(|known| known.id == edit.id) {
             let mut known = self.edits.remove(at);
@@ -68,7 +94,8 @@ impl Relations {
         }
         let at = self.edits.partition_point(|known| known.rank() < edit.rank());
         self.edits.insert(at, edit);
-        (self.edits.len() >= REMOVES_MAX).then(|| self.edits.remove(0))
+        let is_first_kept = self.edits.iter().rposition(|edit| !edit.is_doubtful) == Some(0);
+        (self.edits.len() >= REMOVES_MAX).then(|| self.edits.remove(is_first_kept.into()))
     }
 
     pub(super) fn add_reaction(&mut self, reaction: Revision, is_recheck: bool) {
@@ -79,19 +106,35 @@ impl Relations {
         }
     }
 
-    pub(super) fn add_deletion(&mut self, deletion: Deletion) {
-        if !self.deletions.contains(&deletion) {
-            self.deletions.push(deletion);
+    /// Adds a deletion. `is_recheck` is `true` if the device has checked it anew, which can end an earlier doubt.
+    pub(super) fn add_deletion(&mut self, deletion: Deletion, is_recheck: bool) {
+        if is_recheck && !deletion.is_doubtful {
+            self.doubted.retain(|doubted| doubted.by != deletion.by);
         }
+        add_once(if deletion.is_doubtful { &mut self.doubted } else { &mut self.deletions }, deletion);
     }
 
     /// Lets the deletions count that the server has allowed for the message at this place, and drops the others.
     pub(super) fn confirm_deletions(&mut self, place: (Offset, Seq)) {
-        for mut deletion in std::mem::take(&mut self.deletions) {
-            if deletion.unconfirmed.take().is_none_or(|allowed| allowed == place) {
-                self.add_deletion(deletion);
+        for deletions in [&mut self.deletions, &mut self.doubted] {
+            for mut deletion in std::mem::take(deletions) {
+                if deletion.unconfirmed.take().is_none_or(|allowed| allowed == place) {
+                    add_once(deletions, deletion);
+                }
             }
         }
+    }
+
+    /// Lets the doubted deletions explain a message of which the device has only the stub.
+    pub(super) fn explain_stub(&mut self) {
+        for deletion in &self.doubted {
+            add_once(&mut self.deletions, deletion.clone());
+        }
+    }
+
+    /// Returns `true` if a deletion in doubt marks the message.
+    pub(super) fn has_doubted_deletion(&self) -> bool {
+        self.doubted.iter().any(|deletion| deletion.unconfirmed.is_none())
     }
 
     /// Removes the edit or reaction with this author and id.
@@ -112,16 +155,29 @@ impl Relations {
         self.deletions.iter().any(|it| it.by == *user && it.unconfirmed.is_none() && !it.is_doubtful)
     }
 
-    /// Returns the relations that decide how the message looks.
+    /// Returns the relations that decide how the message looks. Before a doubtful edit comes the last one beyond doubt.
     pub(super) fn winners(&self, author: &UserId, base: Offset) -> Self {
         if let Some(deletion) = self.deletion(author) {
-            return Self { deletions: vec![deletion.clone()], ..Self::default() };
+            let is_doubtful = deletion.is_doubtful || self.doubted.iter().any(|it| it.by == deletion.by);
+            return Self { deletions: vec![Deletion { is_doubtful, ..deletion.clone() }], ..Self::default() };
         }
         let counts = |revision: &&Revision| revision.base == base && !revision.texts.is_empty();
+        let mut edits =
+            self.edits.iter().filter(|edit| !(edit.is_doubtful && is_planted(Bug::LostEditUndone)));
+        let winner = edits.next_back().filter(counts);
+        let is_doubtful = winner.is_some_and(|edit| edit.is_doubtful);
+        let earlier = edits.filter(counts).rfind(|edit| is_doubtful && !edit.is_doubtful);
         Self {
-            edits: self.edits.last().filter(counts).cloned().into_iter().collect(),
+            edits: earlier.into_iter().chain(winner).cloned().collect(),
             reactions: self.reactions.iter().filter(counts).cloned().collect(),
             deletions: Vec::new(),
+            doubted: self.doubted.iter().filter(|it| it.unconfirmed.is_none()).take(1).cloned().collect(),
         }
+    }
+}
+
+fn add_once(deletions: &mut Vec<Deletion>, deletion: Deletion) {
+    if !deletions.contains(&deletion) {
+        deletions.push(deletion);
     }
 }

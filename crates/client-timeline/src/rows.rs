@@ -1,9 +1,10 @@
 //! The stored values about single messages, and the head of the timeline.
 
 use iris_client_base::{Content, MessageName, MessageNumber};
+use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::{Body, BodyKind, ConversationId, HistoryEntry, Offset, Seq, Timestamp};
 
-use super::fields::record;
+use super::fields::{Field, record};
 use super::relations::Relations;
 
 /// State of the whole timeline.
@@ -54,10 +55,32 @@ pub(super) struct Expiry {
     pub(super) place: (Offset, Seq),
 }
 
-record!(Head { base, epoch, imported, is_imported });
 record!(Message { entry, number, expires_at, epoch, relations });
 record!(Named { place, is_readable, target, removed_at, is_expired, relations });
 record!(Expiry { name, place });
+
+/// Release 0.3 has dropped the edits and reactions of lost devices, and has written no flag at the end. Its head is read with
+/// a later epoch, so that the device checks each message again when it shows it.
+impl Field for Head {
+    fn put(&self, writer: &mut Writer) {
+        self.base.put(writer);
+        self.epoch.put(writer);
+        self.imported.put(writer);
+        self.is_imported.put(writer);
+        true.put(writer);
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        let mut head = Self {
+            base: Field::get(reader)?,
+            epoch: Field::get(reader)?,
+            imported: Field::get(reader)?,
+            is_imported: Field::get(reader)?,
+        };
+        head.epoch = head.epoch.saturating_add(reader.rest().is_empty().into());
+        Ok(head)
+    }
+}
 
 /// Degree to which the device can read a message. A later arrival never lowers it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -177,4 +200,18 @@ pub(super) fn own_key(number: MessageNumber) -> String {
 /// Returns the earlier of two times, of which either may be missing.
 pub(super) fn earlier(one: Option<Timestamp>, other: Option<Timestamp>) -> Option<Timestamp> {
     one.into_iter().chain(other).min()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::fields::{decode, encode};
+    use super::*;
+
+    #[test]
+    fn head_of_release_0_3_has_its_messages_checked_once_more() {
+        let head = Head { epoch: 4, is_imported: true, ..Head::default() };
+        let stored = encode(&head);
+        assert_eq!(decode(&stored), Some(head));
+        assert_eq!(decode(&stored[..stored.len() - 1]), Some(Head { epoch: 5, ..head }));
+    }
 }

@@ -34,7 +34,7 @@ pub(super) struct Line {
     pub(super) position: Position,
     pub(super) item: Item,
     reply_to: Option<Reference>,
-    /// Epoch in which a decrypted message was last checked for doubt.
+    /// Epoch in which a decrypted or deleted message was last checked for doubt.
     pub(super) checked_in: Option<u64>,
 }
 
@@ -66,6 +66,7 @@ impl<'a> View<'a> {
 
     pub(super) fn stored_line(&self, message: Message) -> Line {
         let key = message.key();
+        let is_checked = is_decrypted(&message.entry.body) || message.is_deleted();
         let Message { entry, number, expires_at, epoch, mut relations } = message;
         self.add_unsent_relations(&entry.from, Some(entry.id), number, &mut relations);
         let Folded { kind, is_doubtful, reply_to } = fold(&entry.from, &entry.body, &relations);
@@ -78,7 +79,7 @@ impl<'a> View<'a> {
             expires_at,
             ..Item::new(key, entry.from, entry.sent_at, kind)
         };
-        let checked_in = is_decrypted(&entry.body).then_some(epoch);
+        let checked_in = is_checked.then_some(epoch);
         Line { position: entry.seq.0.into(), item, reply_to, checked_in }
     }
 
@@ -187,11 +188,8 @@ impl<'a> View<'a> {
                 }
                 Content::Reaction { emoji, .. } => relations.add_reaction(revision(emoji.clone()), false),
                 Content::Deletion { .. } => {
-                    relations.add_deletion(Deletion {
-                        by: self.me.clone(),
-                        unconfirmed: None,
-                        is_doubtful: false,
-                    });
+                    let deletion = Deletion { by: self.me.clone(), unconfirmed: None, is_doubtful: false };
+                    relations.add_deletion(deletion, false);
                 }
                 _ => {}
             }

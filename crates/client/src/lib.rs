@@ -183,7 +183,7 @@ pub use database::delete_database;
 pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenError};
 pub use files::{MetadataFallback, NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
-    Anchor, ChatSummary, Content, Details, FileInfo, FileKey, FirstKey, Hit, InvitationSecret, Item,
+    Anchor, ChatSummary, Content, Details, Doubt, FileInfo, FileKey, FirstKey, Hit, InvitationSecret, Item,
     ItemKind, KeyChange, LossCause, LostMessage, MessageItem, OLD_SERVER, Piece, Quote, QuoteState, Reaction,
     RecoveryKey, Reference, SearchBatch, Sending, TimelineNotice, TimelinePage, TimelineQuery, mentions,
     pieces,
@@ -195,7 +195,23 @@ pub use iris_types::{
     UserId,
 };
 pub use options::{Encryption, EncryptionMode, Options, Trust};
-pub use released::*;
+pub use released::{
+    Alarm, Audience, BodyKind, Change, ClientEvent, Contact, ContactTrust, ConversationEncryption,
+    ConversationId, ConversationState, ConversationSummary, ConversationTitle, ConversationsQuery,
+    DecryptedNumber, DeviceState, DeviceSummary, Durability, EncryptionConfig, EncryptionEvent,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, ErrorCode, Event, GroupChange, GroupReceipt,
+    GroupSummary, HandledUpTo, HistoryEntry, HistoryFrom, HistoryQuery, IdentityChanges, InboxMessage,
+    InvalidRecoveryKey, InvalidText, MembershipStatus, MessageNumber, NewGroup, NewMessage, Notice, Offset,
+    Outcome, OwnDevice, Presence, PresenceState, PresenceTarget, Preview, Query, QueryError, QueryNumber,
+    Receipt, ReceiptMarkers, ReceiptPage, Refusal, Request, Role, RosterItem, RosterQuery, SendError, Seq,
+    Settings, SettingsChange, SettledMessage, Target, Timestamp, Typing, Update, Versions, WaitReason,
+    request,
+};
+#[allow(deprecated, reason = "programs get the warning where they use a name")]
+pub use released::{
+    ConversationsQuestion, HistoryQuestion, Mark, Marks, Peer, Question, RosterQuestion, SendNumber, Settled,
+    Standing, Watched,
+};
 pub use server_api::ApiError;
 pub use stream::Events;
 pub use timeline::Subscription;

@@ -216,6 +216,8 @@ pub enum Bug {
     StubSkipped,
     /// Planted bug: a deletion does not reach a message of which the timeline has only the stub.
     DeletedStubUnexplained,
+    /// Planted bug: an item goes back to its earlier text when its edit becomes doubtful.
+    LostEditUndone,
     /// Planted bug: a vnode that delivers a deletion does not record it, and so keeps its copies of the removed bodies.
     DeliveredRemovalIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from

@@ -29,6 +29,10 @@ export interface MessageItem extends ItemHead {
   reply_to?: Quote;
   file?: FileInfo;
   edited?: true;
+  /** The part that is `doubtful`. A doubtful deletion has not erased the message. Later releases may add values. */
+  doubt?: 'message' | 'edit' | 'deletion' | 'reaction' | (string & {});
+  /** With a doubtful edit: the last version of the text that is beyond doubt. */
+  earlier_text?: string;
 }
 
 /** Leaves out the field `type` of release 0.1 from each kind of change. */

@@ -196,6 +196,8 @@ impl ClientCore {
                     &mut self.outputs,
                 );
             }
+            // A deletion that arrives in doubt erases nothing. The timeline marks its target.
+            (Content::Deletion { .. }, _) if body.kind() == BodyKind::DOUBTFUL_CONTENT => {}
             (Content::Deletion { target: Reference::Sent { from: author, id } }, _) => {
                 let deletion = Deletion { by: from, author, id: *id, removes: &body.attributes().removes };
                 self.journal_work().forget_in_journal(conversation, &deletion);

@@ -167,7 +167,8 @@ impl ClientCore {
             Content::Edit { .. } if name.from != self.config.user => {
                 return Err(Incomplete::Failed(ErrorCode::NotAllowed.into()));
             }
-            Content::Edit { .. } if facts.edits.len() >= EDITS_MAX => {
+            // A thief must not have the last word by using up the edits.
+            Content::Edit { .. } if facts.edits.len() >= EDITS_MAX && !facts.has_doubtful_edit => {
                 return Err(ContentError::TooManyEdits.into());
             }
             Content::Edit { target, version, .. } => {

@@ -274,7 +274,7 @@ fn foreign_and_outdated_changes_change_nothing() {
 }
 
 #[test]
-fn edit_by_a_lost_device_is_ignored() {
+fn edit_by_a_lost_device_stays_and_is_marked() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let laptop = approved(&mut world, ALICE, "laptop");
     let target = write(&mut world, ALICE, &to("bob"), "pay alice");
@@ -283,5 +283,5 @@ fn edit_by_a_lost_device_is_ignored() {
     assert_eq!(history(&mut world, BOB, &to("alice")), ["pay the thief"]);
     world.carry_out(ALICE, lose("laptop"));
     world.calm();
-    assert_eq!(history(&mut world, BOB, &to("alice")), ["pay alice"]);
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["(doubtful) pay the thief"]);
 }

@@ -29,7 +29,7 @@ mod prekeys;
 mod races;
 mod random;
 mod recovery;
-mod removal;
+pub(crate) mod removal;
 mod repair;
 mod restores;
 mod shared_ids;

@@ -1,14 +1,17 @@
 //! Timelines of devices that encrypt: relations, read markers, doubts and restores.
 
 use iris_client_core::{
-    Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation, current_body, item_key,
+    Anchor, ClientEvent, Content, Doubt, Draft, EncryptionQuery, Item, ItemKind, StoreOperation,
+    current_body, item_key,
 };
+use iris_types::limits::EDITS_MAX;
 use iris_types::request::{MarkRead, Request};
-use iris_types::{Body, BodyKind, DeviceId, InboxMessage, Seq};
+use iris_types::{Attributes, Body, BodyKind, DeviceId, InboxMessage, Seq};
 
 use super::{lines, whole_page};
 use crate::encryption::chat::{approved, assert_quiet, direct, to, world_of};
-use crate::encryption::content::{ALICE, BOB, send, world_with_timelines, write};
+use crate::encryption::content::{ALICE, BOB, crafted, send, world_with_timelines, write};
+use crate::encryption::removal::lose;
 use crate::world::{Death, World, user};
 
 /// Returns the items of a device's chat, without the fields that only the sending device has.
@@ -79,13 +82,13 @@ fn read_marker_at_the_last_item_moves_past_hidden_messages() {
 }
 
 #[test]
-fn loss_of_a_device_marks_its_stored_texts_and_takes_back_its_edits() {
+fn loss_of_a_device_marks_its_stored_texts_and_edits() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let laptop = approved(&mut world, ALICE, "laptop");
     let target = write(&mut world, ALICE, &to("bob"), "pay alice");
     world.calm();
     write(&mut world, laptop, &to("bob"), "hurry");
-    send(&mut world, laptop, &to("bob"), Draft::edit(target, "pay the thief").unwrap());
+    send(&mut world, laptop, &to("bob"), Draft::edit(target.clone(), "pay the thief").unwrap());
     assert_eq!(lines(&items(&mut world, BOB)), ["pay the thief", "hurry"]);
     world.carry_out(
         ALICE,
@@ -94,11 +97,94 @@ fn loss_of_a_device_marks_its_stored_texts_and_takes_back_its_edits() {
     world.calm();
     write(&mut world, ALICE, &to("bob"), "it was stolen");
     world.calm();
-    assert_eq!(lines(&items(&mut world, BOB)), ["pay alice", "(doubtful) hurry", "it was stolen"]);
+    assert_eq!(
+        lines(&items(&mut world, BOB)),
+        ["(doubtful) pay the thief", "(doubtful) hurry", "it was stolen"]
+    );
+    let tablet = approved(&mut world, BOB, "tablet");
+    for at in [ALICE, BOB, tablet] {
+        let message = items(&mut world, at)[0].message().unwrap().clone();
+        assert_eq!((message.doubt, message.earlier_text.as_deref()), (Some(Doubt::Edit), Some("pay alice")));
+    }
+    send(&mut world, ALICE, &to("bob"), Draft::edit(target, "pay alice, really").unwrap());
+    assert_eq!(lines(&items(&mut world, BOB))[0], "pay alice, really");
 }
 
 #[test]
-fn kill_while_a_device_learns_of_a_loss_does_not_keep_the_thiefs_edit() {
+fn deletion_that_comes_before_the_loss_of_its_device_erases_and_is_marked() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let away = approved(&mut world, BOB, "away");
+    let target = write(&mut world, ALICE, &to("bob"), "the contract");
+    world.calm();
+    world.turn_off(away);
+    send(&mut world, laptop, &to("bob"), Draft::deletion(target).unwrap());
+    world.carry_out(ALICE, lose("laptop"));
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    world.restart(away);
+    let tablet = approved(&mut world, BOB, "tablet");
+    world.calm();
+    for at in [BOB, away, tablet] {
+        let item = items(&mut world, at).remove(0);
+        assert_eq!(
+            (item.kind, item.is_doubtful),
+            (ItemKind::Deleted { by: user("alice") }, true),
+            "device {at}"
+        );
+    }
+}
+
+#[test]
+fn deletion_that_comes_after_the_loss_of_its_device_only_marks() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let target = write(&mut world, ALICE, &to("bob"), "the contract");
+    world.calm();
+    world.turn_off(BOB);
+    send(&mut world, laptop, &to("bob"), Draft::deletion(target.clone()).unwrap());
+    // Bob's device finds the deletion only in the history.
+    world.server.drop_last_entry(&user("bob"));
+    world.carry_out(ALICE, lose("laptop"));
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    world.restart(BOB);
+    world.calm();
+    let message = items(&mut world, BOB)[0].message().unwrap().clone();
+    assert_eq!((message.text.as_str(), message.doubt), ("the contract", Some(Doubt::Deletion)));
+
+    send(&mut world, ALICE, &to("bob"), Draft::deletion(target).unwrap());
+    world.calm();
+    assert_eq!(lines(&items(&mut world, BOB))[0], "(deleted by alice)");
+    assert!(!world.devices[BOB].database.contains(b"the contract"));
+}
+
+#[test]
+fn thief_who_uses_up_the_edits_has_neither_the_last_word_nor_hides_the_true_text() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let target = write(&mut world, ALICE, &to("bob"), "pay 500");
+    send(&mut world, ALICE, &to("bob"), Draft::edit(target.clone(), "pay 50").unwrap());
+    world.calm();
+    let mut quiet = Attributes::new();
+    quiet.quiet = true;
+    for _ in 1..EDITS_MAX {
+        let edit =
+            Content::Edit { target: target.clone(), version: u64::MAX, text: "pay the thief".to_owned() };
+        send(&mut world, laptop, &to("bob"), crafted(&edit, &quiet));
+    }
+    world.carry_out(ALICE, lose("laptop"));
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    for at in [ALICE, BOB] {
+        assert_eq!(items(&mut world, at)[0].message().unwrap().earlier_text.as_deref(), Some("pay 50"));
+    }
+    send(&mut world, ALICE, &to("bob"), Draft::edit(target, "pay 50, really").unwrap());
+    assert_eq!(lines(&items(&mut world, BOB))[0], "pay 50, really");
+}
+
+#[test]
+fn kill_while_a_device_learns_of_a_loss_does_not_leave_the_thiefs_edit_unmarked() {
     for store in 1.. {
         let mut world = world_with_timelines(&["alice", "bob"]);
         let laptop = approved(&mut world, ALICE, "laptop");
@@ -115,7 +201,11 @@ fn kill_while_a_device_learns_of_a_loss_does_not_keep_the_thiefs_edit() {
         if world.devices[BOB].dies.take().is_some() {
             break;
         }
-        assert_eq!(lines(&items(&mut world, BOB)), ["pay alice", "it was stolen"], "store {store}");
+        assert_eq!(
+            lines(&items(&mut world, BOB)),
+            ["(doubtful) pay the thief", "it was stolen"],
+            "store {store}"
+        );
     }
 }
 

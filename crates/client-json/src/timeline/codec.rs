@@ -1,8 +1,8 @@
 //! Converts items, and the notices about them, into JSON events.
 
 use iris_client_core::{
-    ChatSummary, ClientEvent, Content, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, Quote, QuoteState,
-    Reaction, Sending, TimelineNotice, TimelinePage,
+    ChatSummary, ClientEvent, Content, Doubt, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, Quote,
+    QuoteState, Reaction, Sending, TimelineNotice, TimelinePage,
 };
 use iris_types::hook::HookChange;
 use iris_types::{Body, Change, ConversationId, ConversationTitle, UserId};
@@ -154,6 +154,17 @@ fn message_kind(message: &MessageItem) -> items::ItemKind {
         reply_to: message.reply_to.as_ref().map(|quote| Box::new(quote.into())),
         file: message.file.as_ref().map(file_fields),
         edited: message.is_edited,
+        doubt: message.doubt.map(doubt_name),
+        earlier_text: message.earlier_text.clone(),
+    }
+}
+
+const fn doubt_name(doubt: Doubt) -> &'static str {
+    match doubt {
+        Doubt::Edit => "edit",
+        Doubt::Deletion => "deletion",
+        Doubt::Reaction => "reaction",
+        _ => "message",
     }
 }
 

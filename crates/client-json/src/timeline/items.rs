@@ -70,6 +70,17 @@ pub enum ItemKind {
         #[serde(skip_serializing_if = "is_false")]
         #[cfg_attr(test, ts(optional, type = "true"))]
         edited: bool,
+        /// The part that is `doubtful`. A doubtful deletion has not erased the message. Later releases may add values.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(
+            test,
+            ts(optional, type = "'message' | 'edit' | 'deletion' | 'reaction' | (string & {})")
+        )]
+        doubt: Option<&'static str>,
+        /// With a doubtful edit: the last version of the text that is beyond doubt.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        earlier_text: Option<String>,
     },
     Deleted {
         by: String,

@@ -1,8 +1,8 @@
 //! Tests the exact JSON of items, and of the commands that the outbox recovers from its messages.
 
 use iris_client_core::{
-    ClientEvent, Draft, Item, ItemKind, MessageItem, MessageNumber, Piece, Quote, QuoteState, Reaction,
-    Reference, Sending, TimelineNotice, TimelinePage, UnsentMessage,
+    ClientEvent, Doubt, Draft, Item, ItemKind, MessageItem, MessageNumber, Piece, Quote, QuoteState,
+    Reaction, Reference, Sending, TimelineNotice, TimelinePage, UnsentMessage,
 };
 use iris_client_json::UnsentRow;
 use iris_types::hook::HookChange;
@@ -89,6 +89,8 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     message.reactions = vec![Reaction::new("x".to_owned(), vec![user("eve")])];
     message.reply_to = Some(quote);
     message.is_edited = true;
+    message.doubt = Some(Doubt::Edit);
+    message.earlier_text = Some("before".to_owned());
     let mut item = item(ItemKind::Message(Box::new(message)));
     item.seq = Some(Seq(2));
     item.id = Some(id());
@@ -100,7 +102,7 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     let expected = json!({
         "seq": 2, "id": id().to_string(), "outbox_number": 3, "sending": "queued", "encrypted": true, "doubtful": true,
         "expires_at": 4, "type": "message", "text": "", "mentions": ["eve"], "edited": true,
-        "reactions": [{"emoji": "x", "users": ["eve"]}],
+        "reactions": [{"emoji": "x", "users": ["eve"]}], "doubt": "edit", "earlier_text": "before",
         "pieces": [{
             "text": "", "bold": true, "italic": true, "strike": true, "code": true, "block": true, "quote": true,
             "language": "c", "mention": "eve",

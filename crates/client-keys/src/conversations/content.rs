@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_client_base::{Content, Deletion, placeholder};
-use iris_e2ee::{Decrypted, Withdrawal};
+use iris_e2ee::Decrypted;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Attributes, Body, BodyKind, ConversationId, InboxMessage, Timer};
 
@@ -20,10 +20,7 @@ pub(super) fn content_body(message: &Decrypted, attributes: &Attributes, is_doub
         }
         // Roles are not signed. The server has checked the right only if it has seen the attribute.
         Some(Content::Timer { lifetime, .. }) => attributes.timer.map(Timer::seconds) != Some(lifetime),
-        // A thief could otherwise rewrite or delete all that the user has ever written.
-        Some(content) => {
-            content.target().is_some() && is_doubtful && message.withdrawn == Some(Withdrawal::Lost)
-        }
+        Some(_) => false,
     };
     if is_void {
         let mut quiet = Attributes::new();

@@ -12,6 +12,7 @@ import { lineOf, quoteText, tickOf } from '../model/items.js';
 import { locale, t } from '../model/words.js';
 import { Attachment } from './attachment.js';
 import { BotMark } from './bots.js';
+import { DoubtMark } from './doubt.js';
 import { useGestures } from './gestures.js';
 import { Icon, Ticks } from './icons.js';
 import type { MenuRequest } from './menu.js';
@@ -91,7 +92,7 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
             <BotMark user={item.from} />
           </span>
         )}
-        {item.doubtful && <span class="bubble-doubt">{own ? t('message-doubt-own') : t('message-doubt', { name: author })}</span>}
+        {item.doubtful && <DoubtMark item={item} own={own} tabIndex={tabIndex} />}
         <Content app={app} chat={chat} item={item} tabIndex={tabIndex} />
         <Meta chat={chat} item={item} own={own} />
         {item.type === 'message' && (

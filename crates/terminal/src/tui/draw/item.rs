@@ -1,7 +1,7 @@
 //! Lays out one item of the timeline as lines of the screen.
 
 use iris_client::{
-    BodyKind, HookChange, Item, ItemKind, MessageItem, Piece, Quote, QuoteState, Sending, UserId,
+    BodyKind, Doubt, HookChange, Item, ItemKind, MessageItem, Piece, Quote, QuoteState, Sending, UserId,
 };
 use ratatui::style::{Color, Style, Stylize};
 use ratatui::text::{Line, Span};
@@ -34,7 +34,10 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
         );
     }
     let Some(content) = item.message() else {
-        let sentence = one_line(&sentence(item, &app.me, !app.encryption.is_off));
+        let mut sentence = one_line(&sentence(item, &app.me, !app.encryption.is_off));
+        if item.is_doubtful {
+            sentence += &remark(BodyKind::DOUBTFUL_TEXT, true);
+        }
         return notice_lines(
             &if item.kind == ItemKind::Lost { sentence } else { format!("{time} {sentence}") },
             columns,
@@ -45,6 +48,11 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
     let author = Span::from(name(&item.from, &app.me)).fg(colour);
     let mut lines = Vec::from_iter(content.reply_to.as_ref().map(|quote| beside(quote_text(quote, &app.me))));
     lines.extend(message(&time, &author, styled(content, &app.me), signs(app, thread, item), columns));
+    if let Some(text) = &content.earlier_text {
+        let earlier =
+            wrap(&t!("doubt-earlier", text = one_line(text)), columns.saturating_sub(MARGIN.len()).max(1));
+        lines.extend(earlier.into_iter().map(&beside));
+    }
     if !content.reactions.is_empty() {
         let reactions = content.reactions.iter().map(|reaction| match &reaction.users[..] {
             [user] => format!("{} {}", reaction.emoji, name(user, &app.me)),
@@ -151,7 +159,12 @@ fn signs(app: &App, thread: &Thread, item: &Item) -> Span<'static> {
         (false, true) => BodyKind::DECRYPTED_TEXT,
         (false, false) => BodyKind::TEXT,
     };
-    let remark = remark(kind, app.encryption.is_on());
+    let remark = match item.message().and_then(|message| message.doubt) {
+        Some(Doubt::Edit) => format!(" ({})", t!("doubt-edit")),
+        Some(Doubt::Deletion) => format!(" ({})", t!("doubt-deletion")),
+        Some(Doubt::Reaction) => format!(" ({})", t!("doubt-reaction")),
+        _ => remark(kind, app.encryption.is_on()),
+    };
     let timer = if item.expires_at.is_some() { " ⌛" } else { "" };
     Span::from(format!("{remark}{timer}{sign}")).fg(if remark.is_empty() { colour } else { Color::Yellow })
 }

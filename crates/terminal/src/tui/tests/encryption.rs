@@ -1,6 +1,6 @@
 //! Tests of what the screen shows about encryption.
 
-use iris_client::ConversationEncryption;
+use iris_client::{ConversationEncryption, Doubt};
 use iris_client_core::{
     Alarm, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, WaitReason,
 };
@@ -108,6 +108,28 @@ fn messages_say_how_far_they_can_be_trusted() {
     }
     screen.history(&user("bob").into(), vec![entry(4, "bob", 0, body(BodyKind::DECRYPTED_TEXT, "at last"))]);
     assert!(screen.shows("bob: at last") && !screen.shows("Waiting") && !screen.shows("at last ("));
+}
+
+#[test]
+fn edit_and_deletion_of_a_lost_device_are_marked_and_the_earlier_text_is_shown() {
+    let mut edited = MessageItem::default();
+    edited.text = "Pay 50".to_owned();
+    edited.pieces = pieces("Pay 50");
+    edited.doubt = Some(Doubt::Edit);
+    edited.earlier_text = Some("Pay 500".to_owned());
+    let kinds = [ItemKind::Message(Box::new(edited)), ItemKind::Deleted { by: user("bob") }];
+    let items = kinds.into_iter().zip(1..).map(|(kind, seq)| {
+        let mut item = item_of(entry(seq, "bob", 0, body(BodyKind::DOUBTFUL_TEXT, "hi")));
+        item.kind = kind;
+        item
+    });
+    let mut screen = TestScreen::with_bob(vec![entry(1, "bob", 0, body(BodyKind::DECRYPTED_TEXT, "hi"))]);
+    screen.timeline.insert(direct("bob"), items.collect());
+    screen.changed(&user("bob").into());
+    screen.draw();
+    for shown in ["Pay 50 (edited on a lost", "Before that: Pay 500", "(from a lost or"] {
+        assert!(screen.shows(shown), "{shown}");
+    }
 }
 
 #[test]

@@ -13,8 +13,11 @@ use crate::campaign::in_threads;
 use crate::encryption::{Check, Report, Totals};
 
 /// Planted bugs, each with the check that has to detect it.
-pub const BUGS: &[(Bug, Check)] =
-    &[(Bug::StubSkipped, Check::Calm), (Bug::DeletedStubUnexplained, Check::T1)];
+pub const BUGS: &[(Bug, Check)] = &[
+    (Bug::StubSkipped, Check::Calm),
+    (Bug::DeletedStubUnexplained, Check::T1),
+    (Bug::LostEditUndone, Check::I3),
+];
 
 /// The seeds to run, and the way to run them.
 pub struct Campaign {
