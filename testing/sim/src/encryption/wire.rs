@@ -130,16 +130,16 @@ impl Scenario {
         }
         let attempt = (conversation, id, named, self.wire.restores);
         let (_, first) = self.wire.bodies.entry(attempt).or_insert((user, body.clone()));
-        // A hostile server can use the number of a key event twice.
-        if self.attacker.is_active {
+        // A hostile server can use the number of a key event twice, and so does an honest one that has lost it in a restore.
+        // The number then does not say which keys the device has used.
+        if self.attacker.is_active || self.wire.lost_key_events.contains_key(&(conversation, named)) {
             return;
         }
         if first != body && !self.messages.text(id).is_some_and(|written| written.is_copied) {
             self.problems.add(Check::E4, format!("d{index} sends other bytes for {id} after {named:?}"));
         }
         let epoch = self.wire.epoch_of(conversation, body).map_or(named, |event| event.number);
-        // The device has made the body before a restore that has lost its key event.
-        let Some(hash) = self.wire.key_logs.get(&(conversation, epoch)) else { return };
+        let Some(hash) = self.wire.key_logs.get(&(conversation, epoch)) else { return }; // No answer has shown it yet.
         let bodies = self.wire.used_keys.entry((*hash, header.leaf, header.generation)).or_default();
         if !bodies.contains(body) {
             // Two copies of a storage have the same sender keys. Then the salts have to differ.
