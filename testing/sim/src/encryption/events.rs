@@ -225,7 +225,7 @@ impl World {
             }
             Outcome::Failed(Failure::Refused(refusal)) => match refusal.code {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
-                ErrorCode::NotAllowed => scenario.may_lack_role(number),
+                ErrorCode::NotAllowed => scenario.choices.swarm.is_some() && scenario.may_lack_role(number),
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
                 _ => false,

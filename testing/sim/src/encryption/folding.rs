@@ -70,8 +70,11 @@ impl<'a> Folding<'a> {
         let name = Reference::Sent { from: message.author.clone(), id: message.id };
         let floors = lists.floors.get(&message.conversation);
         let in_log = scenario.messages.encrypted().map(|change| (change, true));
+        // In the preset, every device has to show exactly the log.
+        let is_exact = scenario.choices.is_content_preset();
+        let lost = scenario.messages.lost.iter().filter(|_| !is_exact).map(|change| (change, false));
         let mut changes = Vec::new();
-        for (change, is_in_log) in in_log.chain(scenario.messages.lost.iter().map(|change| (change, false))) {
+        for (change, is_in_log) in in_log.chain(lost) {
             let content = scenario.contents.by_id.get(&change.id);
             let Some(content) = content.filter(|content| content.target() == Some(&name)) else { continue }; // It has another target.
             let is_lost = scenario.is_from_lost_device(change, lists);
@@ -79,7 +82,8 @@ impl<'a> Folding<'a> {
                 matches!(content, Content::Deletion { .. }) && scenario.may_be_lost(change.id);
             let weight = if is_in_log && floors.is_some_and(|floors| floors.forbids(change, message)) {
                 Weight::Forbidden
-            } else if is_in_log && !is_doubted_deletion && world.has_to_read(index, change, lists) {
+            } else if is_exact || is_in_log && !is_doubted_deletion && world.has_to_read(index, change, lists)
+            {
                 Weight::Due
             } else {
                 Weight::Optional
@@ -89,8 +93,8 @@ impl<'a> Folding<'a> {
         Self {
             world,
             message,
-            is_listed: scenario.is_listed(index, message),
-            is_readable: world.has_to_read(index, message, lists),
+            is_listed: is_exact || scenario.is_listed(index, message),
+            is_readable: is_exact || world.has_to_read(index, message, lists),
             is_lost: scenario.is_from_lost_device(message, lists),
             changes,
         }
@@ -202,7 +206,8 @@ impl<'a> Folding<'a> {
 
     fn is_edit_of_removed(&self) -> bool {
         let scenario = &self.world.encryption;
-        matches!(scenario.contents.by_id.get(&self.message.id), Some(Content::Edit { .. }))
+        !scenario.choices.is_content_preset()
+            && matches!(scenario.contents.by_id.get(&self.message.id), Some(Content::Edit { .. }))
             && scenario.messages.removed.contains(&self.message.id)
     }
 

@@ -82,7 +82,7 @@ pub(super) struct Messages {
     pub(super) lost: Vec<Committed>,
     /// The messages that a committed deletion has named, also one that was lost since.
     pub(super) removed: BTreeSet<MessageId>,
-    /// The messages to which each user had access when the server was restored.
+    /// In the swarm: the messages to which each user had access when the server was restored.
     pub(super) granted: BTreeSet<(UserId, MessageId)>,
     /// Users who have left a group while somebody was adding or inviting them.
     pub(super) overlaps: BTreeSet<(ConversationId, UserId)>,

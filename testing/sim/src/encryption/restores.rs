@@ -212,7 +212,9 @@ impl World {
 impl Scenario {
     /// Takes the conversations in `ends` back to those seqs, and the key logs to `key_logs`. Returns what is lost.
     pub(super) fn lose(&mut self, ends: &BTreeMap<ConversationId, Seq>, key_logs: KeyLogs) -> Lost {
-        self.note_access();
+        if self.choices.swarm.is_some() {
+            self.note_access();
+        }
         let lost = self.messages.cut(ends).into_iter().map(|message| {
             let readers = readers_of(self.wire.epoch_of(message.conversation, &message.body));
             (message, readers)

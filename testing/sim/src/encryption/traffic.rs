@@ -94,8 +94,8 @@ pub(super) struct Wire {
     pub(super) restores: u32,
     /// All encrypted bodies with their authors, also those that were refused. The last part of the key is `restores`.
     pub(super) bodies: BTreeMap<(ConversationId, MessageId, KeyEventNumber, u32), (UserId, Body)>,
-    /// The bodies that were made with each sender key, by the hash of its key event, its leaf and its generation.
-    pub(super) used_keys: BTreeMap<([u8; 32], u32, u32), Vec<Body>>,
+    /// The bodies that were made with each sender key, by conversation, key event, losses of that number, leaf and generation.
+    pub(super) used_keys: BTreeMap<(ConversationId, KeyEventNumber, usize, u32, u32), Vec<Body>>,
     /// Number of key events that restores have lost under each number.
     pub(super) lost_key_events: BTreeMap<(ConversationId, KeyEventNumber), usize>,
     /// All key events by their hashes, also those that were refused.

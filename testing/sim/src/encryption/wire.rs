@@ -139,8 +139,9 @@ impl Scenario {
             self.problems.add(Check::E4, format!("d{index} sends other bytes for {id} after {named:?}"));
         }
         let epoch = self.wire.epoch_of(conversation, body).map_or(named, |event| event.number);
-        let Some(hash) = self.wire.key_logs.get(&(conversation, epoch)) else { return }; // No answer has shown it yet.
-        let bodies = self.wire.used_keys.entry((*hash, header.leaf, header.generation)).or_default();
+        let losses = self.wire.lost_key_events.get(&(conversation, epoch)).copied().unwrap_or_default();
+        let key = (conversation, epoch, losses, header.leaf, header.generation);
+        let bodies = self.wire.used_keys.entry(key).or_default();
         if !bodies.contains(body) {
             // Two copies of a storage have the same sender keys. Then the salts have to differ.
             let salt = |body: &Body| body.bytes().get(17..29).map(<[u8]>::to_vec);
