@@ -90,12 +90,15 @@ impl LoopContext {
         }
     }
 
-    /// Returns the settings of the protocol for a new connection. They offer attributes once the data can store them.
+    /// Returns the settings of the protocol for a new connection. They offer only what the format of the data can store.
     pub(crate) fn protocol(&self) -> Arc<ServerConfig> {
-        if self.format >= Format::ATTRIBUTES {
+        if self.format >= Format(3) {
             return Arc::clone(&self.protocol);
         }
-        let capabilities = self.protocol.capabilities.without(Capabilities::ATTRIBUTES);
+        let mut capabilities = self.protocol.capabilities.without(Capabilities::FORMAT_3);
+        if self.format < Format::ATTRIBUTES {
+            capabilities = capabilities.without(Capabilities::ATTRIBUTES);
+        }
         Arc::new(ServerConfig { capabilities, ..ServerConfig::clone(&self.protocol) })
     }
 

@@ -48,8 +48,11 @@ impl Capabilities {
     pub const LOAD: Self = Self(1);
     /// Bit 1: the client understands attributes and stubs. A server offers it once its data can store them.
     pub const ATTRIBUTES: Self = Self(2);
+    /// Bit 2: the requests, fields and bodies that came with format 3 of the data. A server offers it once its data have
+    /// that format.
+    pub const FORMAT_3: Self = Self(4);
     /// All capabilities that this code supports.
-    pub const ALL: Self = Self(Self::LOAD.0 | Self::ATTRIBUTES.0);
+    pub const ALL: Self = Self(Self::LOAD.0 | Self::ATTRIBUTES.0 | Self::FORMAT_3.0);
 
     #[must_use]
     pub const fn contains(self, other: Self) -> bool {
