@@ -6,11 +6,10 @@ import { FIELD, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { PASSWORD, PHONE, assertAccessible, enter, join, visit } from './people.mjs';
 import { LIMIT, server } from './world.mjs';
 
-/** Signs out of the only device. */
+/** Signs out of a browser whose keys have a wrap, so that nothing is asked. */
 async function signOut(page) {
   await enter(page, '[aria-label="Settings"]');
   await enter(page, 'button:has-text("Sign out of this browser")');
-  await enter(page, 'button:has-text("Delete and sign out")');
   await page.waitForSelector('text=Welcome to Iris');
 }
 
@@ -47,7 +46,7 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   await enter(later, '[name=password]', PASSWORD);
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
   assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 2, 'it is a new device');
-  // Nothing is asked, because the first device still has the messages.
+  // Nothing is asked, because the password brings the messages back.
   await enter(later, '[aria-label="Settings"]');
   await enter(later, 'button:has-text("Sign out of this browser")');
   await later.waitForSelector('text=Welcome to Iris');

@@ -57,9 +57,9 @@ test('an owner makes a bot, whose key works until it is revoked, and members see
   await assertAccessible(page, 'group with a bot');
   await shoot(page, 'group');
 
-  // A user with a token has no directory.
+  // A user with a token gets the name and the mark, too.
   const guest = await visit(t, link(server.origin, 'guest', await server.token('guest')));
   await waitForKeys(guest);
   await openChat(guest, 'ci');
-  await guest.waitForSelector(`text=ci ${NOTE}`);
+  await guest.waitForSelector(`text=Build server ${NOTE}`);
 });

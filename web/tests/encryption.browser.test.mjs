@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { link } from './browser.mjs';
 import { createGroup, openChat, say, texts, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
-import { PHONE, assertAccessible, enter, visit } from './people.mjs';
+import { PHONE, assertAccessible, enter, signIn, visit } from './people.mjs';
 import { RustDevice } from './rustdevice.mjs';
 import { connect, giveKeys, live, next, reach } from './sdkclient.mjs';
 import { recoveryKey } from './server.mjs';
@@ -125,6 +125,8 @@ test('a new browser reads the history after one approval, and signing out takes 
   assert.equal((await emil.encryption.contact('dora')).devices.length, 2);
   await dora.click('[aria-label="Settings"]');
   await dora.click('text=Sign out of this browser');
+  // The phone does not spare her the question, because nothing shows that it still has its keys.
+  await dora.click('.dialog:has-text("Unless another of your devices still works") >> text=Delete and sign out');
   await dora.waitForSelector('text=Welcome to Iris');
   assert.equal((await emil.encryption.contact('dora')).devices.length, 1);
 });
@@ -307,4 +309,27 @@ test('with strict checks, one question that shows the members stands before the 
   await rosa.click('text=Admit all 2');
   await waitForText(quinn, 'minutes');
   await write(rosa, 'without a second question');
+});
+
+test('a user who has only tokens chooses a recovery password, which opens a new browser and signs nobody in', LIMIT, async (t) => {
+  const password = 'marmalade kite harbour 71';
+  await giveKeys(server, 'ines');
+  const first = await firstBrowser(t, 'hugo');
+  await openChat(first, 'ines');
+  await write(first, 'kept by a password');
+  await first.click('[aria-label="Devices"]');
+  await first.click('text=Choose a recovery password');
+  await first.waitForSelector('.dialog:has-text("It does not sign you in")');
+  await assertAccessible(first, 'recovery password');
+  await enter(first, '.dialog [name=password]', password);
+  await first.waitForSelector('text=Give your recovery password on a new device');
+  await first.close();
+
+  const second = await newBrowser(t, 'hugo');
+  await second.click('button:text-is("Use your recovery password")');
+  await enter(second, '.dialog [name=password]', password);
+  await second.click('.chat-row:has-text("ines")');
+  await waitForText(second, 'kept by a password');
+  const stranger = await signIn(t, server.origin, 'hugo', password);
+  await stranger.waitForSelector('[role=alert]:has-text("password is wrong")');
 });

@@ -102,6 +102,20 @@ const world = await World.start(cores ? { more: ['--cluster', cores] } : {});
 after(() => closeAll().then(() => world.stop()));
 
 describe('notifications', { concurrency: true }, () => {
+  test('reach a user who has only tokens, until the token is revoked', LIMIT, async () => {
+    const token = await world.server.deviceToken('customer', 'phone');
+    const holder = { user: 'customer', device: 'phone', token, secret: token };
+    await (await world.connect(holder)).close(0);
+    const phone = await world.subscribe(holder);
+    await send(await world.connect('shop'), { to: 'customer' });
+    assert.equal((await phone.next()).content.from, 'shop');
+
+    await world.server.admin('revoke', '--token', token);
+    assert.equal((await world.post('notifications/test', holder)).code, 'no_session');
+    const next = { user: 'customer', secret: await world.server.deviceToken('customer', 'phone') };
+    assert.deepEqual(await world.results(next), { phone: 'not_subscribed' });
+  });
+
   test('tell sender, chat and count but no text, five seconds apart, and hide names on request', LIMIT, async () => {
     const [[phone, tablet], [ben]] = await Promise.all([world.join('anna', 'phone', 'tablet'), world.join('ben', 'laptop')]);
     const [named, hidden] = [await world.subscribe(phone), await world.subscribe(tablet, { hide_names: true })];

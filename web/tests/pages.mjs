@@ -27,8 +27,8 @@ export class Browser {
     page.on('pageerror', (error) => this.#errors.push(`${user}: ${error.message}`));
     page.on('console', (message) => {
       const text = message.text();
-      // A server that was killed on purpose, and addresses that only answer with an error status.
-      const isExpected = /ERR_CONNECTION_REFUSED|WebSocket connection to/.test(text);
+      // A server that was killed on purpose, and addresses that only answer with an error status. These profiles have no Push API.
+      const isExpected = /ERR_CONNECTION_REFUSED|WebSocket connection to|Push API in incognito mode/.test(text);
       if (message.type() === 'error' && !isExpected) this.#errors.push(`${user}: ${text}`);
     });
     await page.goto(link(server.origin, user, token ?? (await server.token(user)), recoveryKey(user)));

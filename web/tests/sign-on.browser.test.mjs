@@ -192,8 +192,69 @@ test('an account is connected in the settings, and then only the provider signs 
   await other.waitForSelector('[role=alert]:has-text("Use your organisation’s sign-in")');
   // The password signs in no more, but still opens the history.
   await other.click(BUTTON);
-  await other.click('button:text-is("Use your password")');
+  await other.click('button:text-is("Use your recovery password")');
   await other.fill('.dialog [name=password]', PASSWORD);
   await other.keyboard.press('Enter');
   await waitForKeys(other);
+});
+
+test('with only the provider, a recovery password brings the messages back after the loss of the laptop', LIMIT, async (t) => {
+  const provider = await startProvider(t, 'create = true\nonly = true');
+  const laptop = await signIn(t, provider.origin, '1002');
+  await laptop.waitForSelector('.offer:has-text("does not bring them back")');
+  await inspect(laptop, 'offer');
+  const ofAlice = await browser.profile();
+  const alice = await browser.open(ofAlice, provider.server, 'alice');
+  await openChat(alice, 'ben');
+  await say(alice, 'The contract is signed');
+  await waitForTicks(alice, 'delivered', 1);
+  await ofAlice.close();
+  await laptop.click('[aria-label="Settings"]');
+  await laptop.click('text=Sign out of this browser');
+  await inspect(laptop, 'last-keys');
+  await laptop.click('.dialog >> text=Stay signed in');
+  await laptop.click('.offer button:text-is("Choose a recovery password")');
+  await laptop.fill('.dialog [name=password]', PASSWORD);
+  await inspect(laptop, 'recovery-password');
+  await laptop.keyboard.press('Enter');
+  await laptop.waitForSelector('text=The password is set');
+  await laptop.waitForSelector('.offer:has-text("does not bring them back")', { state: 'detached' });
+  await laptop.close();
+
+  const next = await signIn(t, provider.origin, '1002');
+  await next.waitForSelector('button:text-is("Use your recovery password")');
+  await inspect(next, 'new-laptop');
+  await next.click('button:text-is("Use your recovery password")');
+  await next.fill('.dialog [name=password]', PASSWORD);
+  await next.keyboard.press('Enter');
+  await next.click('.chat-row:has-text("alice")');
+  await waitForText(next, 'The contract is signed');
+});
+
+test('an invited person who comes by the front page is asked for the link, and somebody else goes on without one', LIMIT, async (t) => {
+  const provider = await startProvider(t, 'create = true');
+  const link = await provider.server.admin('invite', '--user', 'b.weber', '--name', 'Ben Weber');
+  const ofAlice = await browser.profile();
+  const alice = await browser.open(ofAlice, provider.server, 'alice');
+  await openChat(alice, 'b.weber');
+  await say(alice, 'Welcome, Ben');
+  await waitForTicks(alice, 'sent', 1);
+  await alice.waitForSelector('.chat-row:has-text("Ben Weber")');
+  await ofAlice.close();
+
+  provider.users.set('1003', { preferred_username: 'ben.two', name: 'Ben Weber' });
+  const namesake = await signIn(t, provider.origin, '1003');
+  await namesake.click('text=I have no invitation');
+  await namesake.waitForSelector('[aria-label="Iris: ben.two"]');
+
+  const ben = await signIn(t, provider.origin, '1002');
+  await ben.fill('[name=link]', 'see you on Monday');
+  await ben.keyboard.press('Enter');
+  await ben.waitForSelector('[role=alert]:has-text("That is no invitation link")');
+  await inspect(ben, 'invited');
+  await ben.fill('[name=link]', link);
+  await ben.keyboard.press('Enter');
+  await ben.click(BUTTON);
+  await ben.click('.chat-row:has-text("alice")');
+  await waitForText(ben, 'Welcome, Ben');
 });

@@ -7,8 +7,8 @@ use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::management;
-use iris_types::DeviceId;
-use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange};
+use iris_types::{DeviceId, UserId};
+use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange, SecretHash};
 use serde::{Deserialize, Serialize};
 
 use crate::passkeys::{Assertion, Registration};
@@ -21,6 +21,7 @@ use crate::response::Empty;
 use crate::service::Service;
 use crate::sessions::{Caller, FreshCaller};
 use crate::sign_in::{in_ceremony, read_credentials};
+use crate::token_holder::{Reader, Writer};
 use crate::{provider_changes, provider_only};
 
 #[derive(Deserialize)]
@@ -81,7 +82,7 @@ pub(crate) struct Reauthenticated {
 
 pub(crate) async fn read(
     State(service): State<Arc<Service>>,
-    caller: Caller,
+    caller: Reader,
 ) -> Result<Json<Account>, Problem> {
     let (mut has_password, mut passkeys) = (false, Vec::new());
     let (credentials, _) = read_credentials(&service, &caller.user).await?;
@@ -138,10 +139,10 @@ pub(crate) async fn signed_in(
 pub(crate) async fn reauthenticate(
     State(service): State<Arc<Service>>,
     request: Request,
-    caller: Caller,
+    caller: Writer,
     Body(ProofBody { passkey }): Body<ProofBody>,
 ) -> Result<Json<Reauthenticated>, Problem> {
-    let Caller { user, secret, .. } = caller;
+    let Writer { user, secret, .. } = caller;
     let (credential, credentials_at, challenge) = match (Given::of(&request)?, passkey) {
         (Some(password), None) => {
             let (_, set_at) = password_check::check(&service, &request, &user, false, password).await?;
@@ -168,21 +169,33 @@ pub(crate) async fn reauthenticate(
     }
 }
 
+/// Sets the password. For the holder of a token, and under the rule `only` of a provider, it only opens the history.
 pub(crate) async fn set_password(
     State(service): State<Arc<Service>>,
     request: Request,
-    FreshCaller(caller): FreshCaller,
-    Body(PasswordBody { wrap }): Body<PasswordBody>,
+    caller: Writer,
 ) -> Result<Json<Empty>, Problem> {
-    provider_only::check(&service, &caller.user).await?;
-    let before = recovery::read(&service, &caller.user).await?.unwrap_or_default();
+    const DONE: &str = "set a password";
+    let Writer { user, secret, fresh_for_ms, has_token } = caller;
+    if fresh_for_ms == 0 {
+        return Err(Problem::NotFresh);
+    }
+    let PasswordBody { wrap } = request.body()?;
+    let is_unlock_only = has_token || !provider_only::allows_credentials(&service, &user).await?;
+    let before = recovery::read(&service, &user).await?.unwrap_or_default();
     let wrap = recovery::wrap(&service, &before, "", "", wrap.as_deref())?.bytes;
-    let set = match password_check::credential(&service, &caller.user, Given::required(&request)?).await? {
-        Credential::DerivedPassword(hash) => CredentialChange::SetDerivedPassword { hash, wrap },
-        Credential::Password(hash) => CredentialChange::SetPassword(hash),
+    let hash = match password_check::credential(&service, &user, Given::required(&request)?).await? {
+        Credential::DerivedPassword(hash) => hash,
+        Credential::Password(hash) => {
+            return change(&service, &user, secret, CredentialChange::SetPassword(hash), DONE).await;
+        }
         Credential::Passkey(_) => return Err(Problem::unavailable()),
     };
-    change(&service, caller, set, "set a password").await
+    let set = match is_unlock_only {
+        true => CredentialChange::SetUnlockPassword { hash, wrap },
+        false => CredentialChange::SetDerivedPassword { hash, wrap },
+    };
+    change(&service, &user, secret, set, DONE).await.map_err(Problem::or_upgrading)
 }
 
 pub(crate) async fn add_passkey(
@@ -191,9 +204,9 @@ pub(crate) async fn add_passkey(
     FreshCaller(caller): FreshCaller,
     Body(NewPasskeyBody { passkey }): Body<NewPasskeyBody>,
 ) -> Result<Json<Empty>, Problem> {
-    provider_only::check(&service, &caller.user).await?;
     let passkey = in_ceremony(&service, &request, |ceremony| passkey.verify(ceremony))?;
-    change(&service, caller, CredentialChange::AddPasskey(passkey), "added a passkey").await
+    change(&service, &caller.user, caller.secret, CredentialChange::AddPasskey(passkey), "added a passkey")
+        .await
 }
 
 pub(crate) async fn remove_passkey(
@@ -203,18 +216,25 @@ pub(crate) async fn remove_passkey(
 ) -> Result<Json<Empty>, Problem> {
     let id = BASE64.decode(body.id);
     let id = id.map_err(|_| Problem::field("id", "The id of a passkey is in base64url."))?;
-    change(&service, caller, CredentialChange::RemovePasskey(id.into()), "removed a passkey").await
+    change(
+        &service,
+        &caller.user,
+        caller.secret,
+        CredentialChange::RemovePasskey(id.into()),
+        "removed a passkey",
+    )
+    .await
 }
 
 /// Has the vnode make the change. `done` is for the log.
 async fn change(
     service: &Service,
-    caller: Caller,
+    user: &UserId,
+    secret: SecretHash,
     change: CredentialChange,
     done: &str,
 ) -> Result<Json<Empty>, Problem> {
-    let Caller { user, secret, .. } = caller;
-    service.calls.call(&user, &AccountCall::ChangeCredentials { secret, change }).await?;
+    service.calls.call(user, &AccountCall::ChangeCredentials { secret, change }).await?;
     tracing::info!(%user, "{done}");
     Ok(Json(Empty {}))
 }

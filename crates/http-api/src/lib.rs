@@ -37,6 +37,7 @@ mod service_thread;
 mod sessions;
 mod sign_in;
 mod sign_on;
+mod token_holder;
 mod user_handle;
 mod users;
 mod v2;

@@ -20,6 +20,7 @@ use crate::request::{self, Body, Request};
 use crate::response::Empty;
 use crate::service::Service;
 use crate::sessions::secret_of;
+use crate::token_holder::{Writer, has_token};
 
 #[derive(Deserialize)]
 struct Caller {
@@ -146,10 +147,15 @@ async fn call(
     with: impl FnOnce(SecretHash) -> NotificationCall,
 ) -> Result<AccountAnswer, Problem> {
     let user = request::user(&request.body::<Caller>()?.user)?;
-    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
+    let secret = match has_token(request) {
+        true => Writer::of(service, request).await?.secret,
+        false => secret_of(request, &user).ok_or(Problem::NoSession)?.hash(),
+    };
     let answer = crate::leavers::call(service, &user, &AccountCall::Notifications(with(secret))).await?;
-    // The call has taken effect. If the user has no requests left, this one stays counted for the address.
-    let _ = service.limits.move_request(request.from, &user, service.clock.now().monotonic);
+    if !has_token(request) {
+        // The call has taken effect. If the user has no requests left, this one stays counted for the address.
+        let _ = service.limits.move_request(request.from, &user, service.clock.now().monotonic);
+    }
     Ok(answer)
 }
 

@@ -129,6 +129,8 @@ pub(crate) enum Problem {
     NotConnected,
     #[error("Your user name is taken. Connect that account if it is yours, or ask for an invitation.")]
     NameTaken,
+    #[error("An invitation may be waiting for you. Open its link, or sign in again to get a new account.")]
+    MayBeInvited,
     #[error("The provider gives you no name that can be a user name. Ask for an invitation.")]
     NoUserName,
     #[error("This user of the provider is connected to another account.")]
@@ -268,6 +270,7 @@ impl Problem {
             Self::VisitEnded => (FORBIDDEN, "visit_ended"),
             Self::NotConnected => (FORBIDDEN, "not_connected"),
             Self::NameTaken => (CONFLICT, "name_taken"),
+            Self::MayBeInvited => (CONFLICT, "may_be_invited"),
             Self::NoUserName => (FORBIDDEN, "no_user_name"),
             Self::ConnectedElsewhere => (CONFLICT, "connected_elsewhere"),
             Self::OtherExternalId => (CONFLICT, "other_person"),

@@ -1,4 +1,5 @@
-//! The rule `only` of a provider: nobody but an owner signs in with a password or a passkey, or chooses a new one.
+//! The rule `only` of a provider: nobody but an owner signs in with a password or a passkey. Inside a session, these still
+//! re-authenticate and open the history, so everybody may choose them there.
 
 use iris_types::UserId;
 use iris_vnode::account::Role;
@@ -12,7 +13,7 @@ pub(crate) fn is_on(service: &Service) -> bool {
     service.providers.iter().any(|provider| provider.rules.is_only_way)
 }
 
-/// Refuses a user who may not use passwords and passkeys. The caller has checked a proof first, because the refusal tells
+/// Refuses a user who may not sign in with a password or passkey. The caller has checked a proof first, because the refusal tells
 /// who is no owner.
 pub(crate) async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
     if allows_credentials(service, user).await? { Ok(()) } else { Err(Problem::ProviderRequired) }

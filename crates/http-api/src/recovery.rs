@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::problem::Problem;
 use crate::request::Body;
 use crate::service::Service;
-use crate::sessions::Caller;
+use crate::token_holder::Writer;
 
 /// Id of the password among the credentials.
 pub(crate) const PASSWORD: &[u8] = &[];
@@ -70,7 +70,7 @@ pub(crate) async fn read(service: &Service, user: &UserId) -> Result<Option<Reco
 
 pub(crate) async fn change(
     State(service): State<Arc<Service>>,
-    caller: Caller,
+    caller: Writer,
     Body(body): Body<ChangeBody>,
 ) -> Result<Json<Changed>, Problem> {
     let ChangeBody { version, wraps, written, refuses_password } = body;

@@ -6,6 +6,7 @@
 
 mod finish;
 mod index;
+mod invited;
 mod visit;
 
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! Display names, the list of colleagues, and the search in it. Only a signed-in user may ask for them.
+//! Display names, the list of colleagues, and the search in it. The list and the search need a session, because the
+//! users of a back-end may be strangers to each other.
 
 use std::sync::Arc;
 
@@ -17,6 +18,7 @@ use crate::problem::Problem;
 use crate::request::{self, Body, Request};
 use crate::service::Service;
 use crate::sessions;
+use crate::token_holder;
 
 #[derive(Deserialize)]
 pub(crate) struct SearchBody {
@@ -125,7 +127,7 @@ pub(crate) async fn profiles(
     if users.len() > PROFILES_MAX {
         return Err(Problem::field("users", "A request names at most 50 users."));
     }
-    sessions::check(&service, &request, &request::user(&user)?).await?;
+    token_holder::check(&service, &request, &request::user(&user)?).await?;
     let users: Vec<UserId> =
         users.iter().map(|name| request::user_in("users", name)).collect::<Result<_, _>>()?;
     Ok(Json(Profiles { users: read(&service, &users).await? }))

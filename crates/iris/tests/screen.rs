@@ -14,7 +14,7 @@ use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, Winsize, tcgetattr, tcsetwinsize};
 use serde_json::json;
 
-use crate::support::{DevServer, PATIENCE, iris};
+use crate::support::{Chat, DevServer, PATIENCE, iris, run};
 
 /// The escape sequence by which the program restores the normal screen.
 const LEFT: &str = "\u{1b}[?1049l";
@@ -40,6 +40,10 @@ impl Screen {
     }
 
     fn start_in(server: &DevServer, user: &str, to: &str, locale: &str) -> Self {
+        Self::run(&["--as", user, "--to", to, "--dir", server.directory().to_str().unwrap()], locale)
+    }
+
+    fn run(arguments: &[&str], locale: &str) -> Self {
         let controller = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
         grantpt(&controller).unwrap();
         unlockpt(&controller).unwrap();
@@ -49,8 +53,8 @@ impl Screen {
         tcsetwinsize(&line, Winsize { ws_row: 24, ws_col: 80, ws_xpixel: 0, ws_ypixel: 0 }).unwrap();
         let before = tcgetattr(&line).unwrap().local_modes;
         let child = iris()
-            .args(["chat", "--as", user, "--to", to, "--dir"])
-            .arg(server.directory())
+            .arg("chat")
+            .args(arguments)
             .env("LC_ALL", locale)
             .env_remove("LANGUAGE")
             .stdin(Stdio::from(line.try_clone().unwrap()))
@@ -280,4 +284,44 @@ fn chat_with_a_bot_says_who_reads_it_on_the_screen_and_in_lines() {
     while lines.recv_timeout(PATIENCE).unwrap() != "* ci is a bot: whoever runs it reads this chat" {}
     drop(child.stdin.take());
     assert_eq!(crate::support::wait(child), Some(0));
+}
+
+#[test]
+fn signing_out_without_a_recovery_key_asks_a_person_and_warns_a_script() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let ready = server.ready();
+    for (user, has_person) in [("anna", true), ("script", false)] {
+        let token = folder.path().join(format!("{user}.token"));
+        let minted = run(iris()
+            .args(["token", "--user", user, "--device", "terminal", "--dir"])
+            .arg(server.directory()));
+        std::fs::write(&token, minted.1.trim()).unwrap();
+        let state = folder.path().join(user);
+        let words = format!(
+            "--as {user} --server {} --ca {} --token-file {} --state {}",
+            ready["address"].as_str().unwrap(),
+            ready["ca_file"].as_str().unwrap(),
+            token.display(),
+            state.display()
+        );
+        let mut arguments: Vec<&str> = words.split(' ').collect();
+        let mut chat = Chat::with(&arguments);
+        chat.wait_until("encryption", |event| event["status"] == "ready");
+        chat.end();
+        arguments.push("--sign-out");
+        if has_person {
+            for (answer, said, code) in [("\n", "nothing is deleted", 1), ("yes\n", "Signed out", 0)] {
+                let mut screen = Screen::run(&arguments, "C");
+                screen.wait_for("Type yes to sign out anyway");
+                screen.type_in(answer);
+                screen.wait_for(said);
+                assert_eq!(screen.child.wait().unwrap().code(), Some(code));
+            }
+        } else {
+            let (code, _, errors) = run(iris().arg("chat").args(&arguments).stdin(Stdio::null()));
+            assert!(code == Some(0) && errors.contains("You have no recovery key"), "{errors}");
+        }
+        assert_eq!(std::fs::read_dir(state).unwrap().count(), 0);
+    }
 }

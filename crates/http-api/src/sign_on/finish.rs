@@ -16,7 +16,7 @@ use iris_vnode::account::{AccountCall, Confirmation, ConnectBy, RefreshToken, Se
 use serde::{Deserialize, Serialize};
 
 use super::visit::{Purpose, Visit};
-use super::{index, origin_of, problem_of};
+use super::{index, invited, origin_of, problem_of};
 use crate::problem::Problem;
 use crate::provider::Provider;
 use crate::request::{self, Body, Request};
@@ -37,6 +37,9 @@ pub(crate) struct FinishBody {
     /// The device that the browser has for each user who was there before.
     #[serde(default)]
     devices: BTreeMap<String, String>,
+    /// `true` if no account is to be made for somebody who may have an invitation.
+    #[serde(default)]
+    asks_for_invitation: bool,
 }
 
 /// The answer, which names the purpose, because the page was loaded anew.
@@ -68,7 +71,7 @@ pub(crate) async fn finish(
     let mut vouched = Vouched::check(&service, &request, &visit, &body).await?;
     let ended = AppendHeaders([Visit::delete_cookie(origin)]);
     let user = match visit.purpose {
-        Purpose::SignIn => vouched.find_or_create().await?,
+        Purpose::SignIn => vouched.find_or_create(body.asks_for_invitation).await?,
         Purpose::Link { user, link } => vouched.use_link(request::user(&user)?, SecretHash(link)).await?,
         Purpose::Connect { user } => {
             vouched.connect_session(&request::user(&user)?).await?;
@@ -120,7 +123,7 @@ impl<'a> Vouched<'a> {
     }
 
     /// Returns the user whose account is connected to this person. Makes the account if the provider's rules allow that.
-    async fn find_or_create(&mut self) -> Result<UserId, Problem> {
+    async fn find_or_create(&mut self, asks_for_invitation: bool) -> Result<UserId, Problem> {
         let claimed = self.claimed_user();
         if let Some(user) = index::find(self.service, &self.confirmation.id, claimed.as_ref()).await? {
             return Ok(user);
@@ -134,7 +137,11 @@ impl<'a> Vouched<'a> {
             return Err(Problem::NoUserName);
         };
         let name = self.person.text("name").and_then(|name| name.trim().parse().ok());
-        let by = ConnectBy::NewAccount { name: name.unwrap_or_else(|| (&user).into()) };
+        let name = name.unwrap_or_else(|| (&user).into());
+        if asks_for_invitation && invited::may_be_invited(self.service, &user, &name).await {
+            return Err(Problem::MayBeInvited);
+        }
+        let by = ConnectBy::NewAccount { name };
         match self.connect(&user, by).await {
             Ok(()) => Ok(user),
             Err(Problem::Exists) => Err(Problem::NameTaken),
@@ -166,7 +173,8 @@ impl<'a> Vouched<'a> {
 
     /// Connects an account. The session that may follow is fresh, because its user has a link or has just made the account.
     async fn connect(&mut self, user: &UserId, by: ConnectBy) -> Result<(), Problem> {
-        index::reserve(self.service, &self.confirmation.id, user).await?;
+        let is_by_link = matches!(by, ConnectBy::Link { .. });
+        index::reserve(self.service, &self.confirmation.id, user, is_by_link).await?;
         provider_changes::connect(self.service, self.provider, user, self.confirmation.clone(), by).await?;
         self.confirmation.authenticated_at = self.service.clock.now().wall;
         Ok(())

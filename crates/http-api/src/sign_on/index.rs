@@ -21,7 +21,10 @@ pub(super) async fn find(
     let own = service.cells.own();
     let home = cells::settings_home(service.cells);
     let mut found = find_in(service, own, id).await;
-    if matches!(found, Ok(Some(_))) {
+    // The copy may lead to a suspended account whose person has been given another.
+    if let Ok(Some(user)) = &found
+        && (home == own || !service.profile(user).await?.is_suspended)
+    {
         return found;
     }
     if home != own {
@@ -41,11 +44,19 @@ pub(super) async fn find(
     found
 }
 
-/// Lets the index lead from `id` to `user`, unless it leads to another account that agrees. This comes before the account is
+/// Lets the index lead from `id` to `user`, unless it leads to another account that agrees and is not suspended. So an operator
+/// can make way for the invitation of somebody who has got a second account by mistake. This comes before the account is
 /// connected, so that a failure in between leaves no account that cannot be found.
-pub(super) async fn reserve(service: &Service, id: &ExternalId, user: &UserId) -> Result<(), Problem> {
+pub(super) async fn reserve(
+    service: &Service,
+    id: &ExternalId,
+    user: &UserId,
+    is_by_link: bool,
+) -> Result<(), Problem> {
     let home = cells::settings_home(service.cells);
-    if find_in(service, home, id).await?.is_some_and(|other| other != *user) {
+    if let Some(other) = find_in(service, home, id).await?.filter(|other| other != user)
+        && !(is_by_link && service.profile(&other).await?.is_suspended)
+    {
         return Err(Problem::ConnectedElsewhere);
     }
     write(service, home, id, user).await?;

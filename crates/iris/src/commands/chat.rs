@@ -81,7 +81,7 @@ pub(crate) struct Chat {
     #[arg(long, conflicts_with = "plain")]
     pub(crate) invitation_file: Option<PathBuf>,
     /// End this device for ever, and delete its messages and keys. Your history is lost without another device or a
-    /// recovery key
+    /// recovery key. On a terminal it asks first if you have no such key
     #[arg(long, conflicts_with_all = ["json", "lines", "to"])]
     pub(crate) sign_out: bool,
     /// Use only this version of the protocol

@@ -6,6 +6,7 @@ mod console;
 mod page;
 mod revocation;
 mod scopes;
+mod token_holders;
 mod users;
 
 use serde_json::{Value, json};

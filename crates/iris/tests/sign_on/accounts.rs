@@ -175,7 +175,8 @@ fn only_owners_keep_their_passwords_if_the_provider_is_the_only_way() {
     assert_eq!(site.browser().use_password("nobody"), refused("wrong_password"));
     assert_eq!(site.browser().use_password("owner"), Ok(()));
     let password = json!({"sign_in_secret": SIGN_IN_SECRET});
-    assert_eq!(anna.post("account/password", password.clone()), refused("provider_required"));
+    anna.post("account/password", password.clone()).unwrap();
+    assert_eq!(site.browser().use_password("anna"), refused("provider_required"));
 
     let link = site.link("invite --user ben");
     assert_eq!(site.browser().post("link", json!({"link": link})).unwrap()["only_provider"], true);
@@ -197,4 +198,42 @@ fn user_whom_a_bot_has_unlisted_is_found_after_a_promotion_at_the_connection() {
     assert_eq!(search(), json!([]));
     anna.connect(&in_groups("anna", json!(["iris-admins"]))).unwrap();
     assert_eq!(search()[0]["user"], "anna");
+}
+
+#[test]
+fn recovery_password_returns_its_wrap_inside_a_session_and_begins_none() {
+    let site = Site::start("create = true\nonly = true");
+    let [mut laptop, mut phone] = [site.browser(), site.browser()];
+    laptop.sign_in(&person("mia")).unwrap();
+    phone.sign_in(&person("mia")).unwrap();
+    laptop.post("account/password", json!({"sign_in_secret": SIGN_IN_SECRET, "wrap": "wrapped0"})).unwrap();
+    let proved = phone.post("reauthenticate", json!({"sign_in_secret": SIGN_IN_SECRET}));
+    assert_eq!(proved.unwrap()["wrap"], "wrapped0", "the first password ends no session");
+    assert_eq!(site.browser().use_password("mia"), refused("provider_required"));
+}
+
+#[test]
+fn somebody_who_may_be_invited_gets_no_second_account_unasked_and_one_by_mistake_can_make_way() {
+    let site = Site::start("create = true");
+    let link = json!({"link": site.link("invite --user a.schmidt --name Schmidt")});
+    let asking = |claims: &Value| {
+        let mut browser = site.browser();
+        let url = browser.begin("sign-in", json!({})).unwrap();
+        let mut answer = browser.authenticate(&url, claims);
+        answer["asks_for_invitation"] = true.into();
+        browser.post("provider/finish", answer).map(|granted| granted["user"].clone())
+    };
+    let anna = json!({"sub": "1", "preferred_username": "anna", "name": "Schmidt"});
+    assert_eq!(asking(&anna), refused("may_be_invited"));
+    assert_eq!(asking(&person("a.schmidt")), refused("may_be_invited"));
+    assert_eq!(asking(&person("ben")), Ok(json!("ben")));
+
+    assert_eq!(site.browser().sign_in(&anna).unwrap()["user"], "anna");
+    assert_eq!(site.browser().visit("sign-in", link.clone(), &anna), refused("connected_elsewhere"));
+    site.command("admin suspend --user anna");
+    assert_eq!(site.browser().sign_in(&anna), refused("suspended"));
+    assert_eq!(site.browser().visit("sign-in", link, &anna).unwrap()["user"], "a.schmidt");
+    assert_eq!(asking(&anna), Ok(json!("a.schmidt")));
+    let namesake = json!({"sub": "2", "preferred_username": "carl", "name": "Schmidt"});
+    assert_eq!(asking(&namesake), Ok(json!("carl")), "no invitation is left");
 }

@@ -22,6 +22,7 @@ use super::sign_on::{RefreshToken, SignOnStatus};
 use super::sign_on_call::SignOnCall;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
+use super::token_session::{PresentedToken, UNLOCK_ONLY};
 use crate::rows::FileRow;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
@@ -163,6 +164,8 @@ pub enum AccountCall {
     AsManager { bot: UserId, call: ManagerCall },
     /// Makes [`CellCall::Index`] for this user in the user's home, so that a restore loses no row without its account.
     Index { manager: Option<UserId> },
+    /// Reads the rights of a token's holder. With `session_for`, that device gets a token session, or keeps it for longer.
+    UseToken { token: PresentedToken, session_for: Option<DeviceId> },
 }
 
 /// A user's change of the own credentials.
@@ -172,6 +175,11 @@ pub enum CredentialChange {
     SetPassword(PasswordHash),
     /// Does the same with the hash of a sign-in secret. The password's wrap is replaced by `wrap`, which may be empty.
     SetDerivedPassword {
+        hash: PasswordHash,
+        wrap: Bytes,
+    },
+    /// Does the same for a password that will not sign in. If it is the account's first, no session ends.
+    SetUnlockPassword {
         hash: PasswordHash,
         wrap: Bytes,
     },
@@ -341,6 +349,10 @@ impl AccountCall {
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             Self::ScanFileRows { .. } | Self::File { .. } => crate::files::SEALS,
             Self::PostNotice { .. } => Format::HOOKS,
+            Self::UseToken { .. }
+            | Self::ChangeCredentials { change: CredentialChange::SetUnlockPassword { .. }, .. } => {
+                UNLOCK_ONLY
+            }
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES
             }
@@ -446,6 +458,7 @@ impl AccountCall {
                 | Self::SignIn { .. }
                 | Self::OfferCode { .. }
                 | Self::UseCode { .. }
+                | Self::UseToken { session_for: Some(_), .. }
                 | Self::Create { .. }
                 | Self::InviteWithRole { .. }
                 | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }

@@ -5,7 +5,7 @@
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
 //!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1;
-//!             17: optional sign-on
+//!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -37,6 +37,7 @@ use super::state::{
     Session,
 };
 use super::summary::{DeviceDetails, SessionDates, Summary};
+use super::token_session::PresentedToken;
 use crate::codec::{Malformed, Reader, TaggedFields, put_date, put_name, put_sized, put_tagged, put_varint};
 use crate::rows::{FileRow, Seal};
 
@@ -179,7 +180,8 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot, sign_on);
+    tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot, sign_on, is_unlock_only,
+    is_made_by_token);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -187,6 +189,7 @@ record!(Passkey: id, algorithm, public_key);
 record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at, subscription);
 record!(DirectoryEntry: user, name);
 record!(NewSession: device, secret, token);
+record!(PresentedToken: id, issued_at, device);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
 record!(Summary:
     name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, link_maker, last_seen,
@@ -207,7 +210,8 @@ variants!(PasskeyAlgorithm: 1 Es256, 2 EdDsa, 3 Rs256);
 variants!(Credential: 1 Password(hash), 2 Passkey(passkey), 3 DerivedPassword(hash));
 variants!(RecoveryKeyState: 1 Unknown, 2 Unwritten, 3 Written);
 variants!(CredentialChange:
-    1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap });
+    1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap },
+    5 SetUnlockPassword { hash, wrap });
 variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
 variants!(FileCall: 1 Check, 2 Seal(seal), 3 Remove);
@@ -274,7 +278,8 @@ variants!(AccountCall:
     82 Bot(call),
     83 AsManager { bot, call },
     84 Index { manager },
-    91 SignOn(call)
+    91 SignOn(call),
+    130 UseToken { token, session_for }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -408,6 +413,8 @@ impl Account {
         put_unless_default(&mut bytes, 9, &self.manager);
         put_unless_default(&mut bytes, 10, &self.is_opened_by_bot);
         put_unless_default(&mut bytes, 17, &self.sign_on);
+        put_unless_default(&mut bytes, 18, &self.is_unlock_only);
+        put_unless_default(&mut bytes, 19, &self.is_made_by_token);
         bytes.into()
     }
 
@@ -436,6 +443,8 @@ impl Account {
         account.manager = read_or_default(&mut tagged, 9)?;
         account.is_opened_by_bot = read_or_default(&mut tagged, 10)?;
         account.sign_on = read_or_default(&mut tagged, 17)?;
+        account.is_unlock_only = read_or_default(&mut tagged, 18)?;
+        account.is_made_by_token = read_or_default(&mut tagged, 19)?;
         tagged.end()?;
         Ok(account)
     }

@@ -12,6 +12,7 @@ mod profile;
 mod recovery;
 mod roles;
 mod sign_on;
+mod token_session;
 
 use iris_server_limits::{
     DEVICE_CODE_MS, ERASURE_DELAY_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS,
@@ -73,6 +74,10 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
             Err(AccountRefusal::Erased)
         }
         AccountCall::Invite { name, link } => deciding.invite(name, link, None).map(done),
+        // A link would hand the user of a back-end to an administrator.
+        AccountCall::Recover { .. } if state.account.as_deref().is_some_and(Account::is_implicit) => {
+            Err(AccountRefusal::NoAccount)
+        }
         AccountCall::Recover { link, maker } => deciding.set_link(link, maker, RECOVERY_LINK_MS).map(done),
         AccountCall::SetInvitationKey { link, invitation } => {
             deciding.set_invitation_key(link, invitation).map(done)
@@ -128,6 +133,7 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
         }
         AccountCall::SetRole { role } => deciding.set_role(role).map(done),
         AccountCall::ReadSummary => deciding.summary(),
+        AccountCall::UseToken { token, session_for } => deciding.use_token(&token, session_for),
         AccountCall::Bot(call) => deciding.bot_call(call),
         AccountCall::AsManager { bot, call } => deciding.manager_call(bot, call),
         // The worker carries out all other calls, because they are not about the account alone.
@@ -256,7 +262,7 @@ impl Deciding<'_> {
     fn read_link(&self, link: SecretHash) -> Decided<AccountAnswer> {
         self.account_of_link(link).map(|account| AccountAnswer::Link {
             name: account.name.clone(),
-            is_recovery: account.can_sign_in(),
+            is_recovery: account.can_sign_in() || account.is_unlock_only,
             role: account.role,
             maker: account.link.as_ref().and_then(|link| link.maker.clone()),
         })
@@ -290,6 +296,7 @@ impl Deciding<'_> {
         let at = account.next_change(now);
         account.is_opened_by_bot = account.has_link_of_manager();
         (account.link, account.credentials_at) = (None, at);
+        account.is_unlock_only = false;
         // No wrap stays, even if the passkey is one that the account has.
         account.recovery.wraps.clear();
         account.set_credentials(credentials);
@@ -315,6 +322,9 @@ impl Deciding<'_> {
             return self.grant(&session); // The call is repeated.
         }
         self.check_proof(credentials_at, challenge)?;
+        if self.active_account()?.is_unlock_only {
+            return Err(AccountRefusal::StaleCredentials);
+        }
         self.check_ended_sessions()?;
         let session = self.admit(new, self.now)?;
         let account = self.active_account()?;

@@ -1,7 +1,8 @@
 //! Accounts: a user's display name, credentials, open link and sessions.
 //!
 //! An account is one row at its user's vnode, so every change of it is one commit. The vnode never sees a password or
-//! a secret, only their hashes. A user who gets tokens from a back-end needs no account.
+//! a secret, only their hashes. A user who gets tokens from a back-end needs no account,
+//! but gets a row for a token session: see [`PresentedToken`].
 //!
 //! - [`Account`]: the state, and its row.
 //! - [`AccountCall`], [`AccountAnswer`]: what edges and operators ask for, and the answers.
@@ -36,6 +37,7 @@ mod sign_on_call;
 mod sign_on_index;
 mod state;
 mod summary;
+mod token_session;
 mod weights;
 mod withdraw;
 mod words;
@@ -69,6 +71,7 @@ pub use state::{
     PasswordHash, SecretHash, Session, Subscription,
 };
 pub use summary::{DeviceDetails, SessionDates, Summary};
+pub use token_session::{PresentedToken, UNLOCK_ONLY};
 pub use weights::{UserCursor, Weights};
 pub(crate) use withdraw::account_event;
 pub use withdraw::{Changes, end_sessions};

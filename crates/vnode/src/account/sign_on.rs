@@ -138,7 +138,7 @@ impl Account {
     /// Returns `true` if the user signs in with a password, a passkey or a provider, and needs no link.
     #[must_use]
     pub fn can_sign_in(&self) -> bool {
-        !self.credentials.is_empty() || self.sign_on.is_some()
+        (!self.credentials.is_empty() && !self.is_unlock_only) || self.sign_on.is_some()
     }
 
     pub(super) fn sign_on_status(&self) -> SignOnStatus {

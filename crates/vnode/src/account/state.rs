@@ -52,6 +52,10 @@ pub struct Account {
     pub is_opened_by_bot: bool,
     /// The connection to a provider of single sign-on.
     pub sign_on: Option<Box<SignOn>>,
+    /// `true` if the password was set in a token session. It returns its wrap, but begins no session.
+    pub is_unlock_only: bool,
+    /// `true` if the row was made for a token session.
+    pub is_made_by_token: bool,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -204,6 +208,8 @@ impl Account {
             manager: None,
             is_opened_by_bot: false,
             sign_on: None,
+            is_unlock_only: false,
+            is_made_by_token: false,
         }
     }
 

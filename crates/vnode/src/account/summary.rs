@@ -77,11 +77,11 @@ impl Summary {
         let link = account.link.as_ref().filter(|link| situation.times.now < link.expires_at);
         Some(Self {
             name: account.name.clone(),
-            has_account: state.account.is_some(),
+            has_account: state.account.is_some() && !account.is_implicit(),
             role: account.role,
             is_suspended: account.is_suspended,
             changed_at: account.changed_at,
-            has_password: account.credentials.len() > passkeys,
+            has_password: account.credentials.len() > passkeys && !account.is_unlock_only,
             passkeys: passkeys as u32,
             link_expires_at: link.map(|link| link.expires_at),
             link_maker: link.and_then(|link| link.maker.clone()),

@@ -45,6 +45,9 @@ pub fn end_sessions(
     let ended: Vec<Session> = account.sessions.extract_if(.., |session| ends(session)).collect();
     let (mut devices, has_changed) = (None, !ended.is_empty());
     for session in ended {
+        if session.is_of_token() {
+            continue; // Its token is not the session's own, and other devices may share that id.
+        }
         if state.check_device(&session.device).is_err() {
             continue; // Its tokens are refused with `device_revoked`, at which the web client deletes its messages.
         }

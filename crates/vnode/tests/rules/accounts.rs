@@ -4,6 +4,7 @@ pub(crate) mod bots;
 pub(crate) mod recovery;
 mod roles;
 pub(crate) mod sign_on;
+pub(crate) mod tokens;
 
 use std::collections::BTreeMap;
 

@@ -68,6 +68,7 @@ fn stored_layouts_are_unchanged() {
             vec![Event::Purge { row: rows::PurgeRow::Restored { batches: 300 }, is_done: false }],
         ),
         (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
+        (iris_vnode::account::UNLOCK_ONLY, "unlock_only_", crate::accounts::tokens::sample_events()),
         (Format::FILES, "files_", file_events()),
         (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),

@@ -27,7 +27,6 @@ notify-unsupported = Dieser Browser unterstützt sie nicht.
 notify-denied = Dein Browser blockiert sie für diese Seite.
 notify-not-in-front = Wenn diese Seite nicht im Vordergrund ist.
 notify-reach-on = Auch wenn diese Seite geschlossen ist.
-notify-reach-no-account = Nur solange diese Seite offen ist, weil du kein Konto hast.
 notify-reach-not-in-browser = Nur solange diese Seite offen ist: Dieser Browser hat keinen Push-Dienst oder erreicht ihn nicht.
 notify-reach-not-on-server = Nur solange diese Seite offen ist: Dieser Server sendet keine.
 notify-reach-no-answer = Der Server kennt diese Einstellung noch nicht. Er bekommt sie, wenn sich diese Seite wieder verbindet.

@@ -58,6 +58,11 @@ credentials-remove-passkey = Passkey { $number } entfernen
 credentials-passkey-is-added = Der Passkey ist hinzugefügt
 credentials-add-passkey = Passkey hinzufügen
 credentials-change-password = Passwort ändern
+credentials-choose-recovery-password = Wiederherstellungspasswort wählen
+credentials-change-recovery-password = Wiederherstellungspasswort ändern
+credentials-recovery-password = Wiederherstellungspasswort
+credentials-recovery-password-opens = Es öffnet deine Nachrichten auf einem neuen Gerät, nachdem du dich wie gewohnt angemeldet hast. Es meldet dich nicht an.
+credentials-only-open-messages = Ein Passwort oder Passkey meldet dich hier nicht an. Es bringt deine Nachrichten auf einem neuen Gerät zurück.
 credentials-password-is-set = Das Passwort ist gesetzt
 credentials-new-password = Neues Passwort
 credentials-other-devices-signed-out = Deine anderen Geräte werden abgemeldet. Deine Passkeys funktionieren weiter.
@@ -126,10 +131,10 @@ screens-version-cannot-read-what = Diese Version kann nicht lesen, was jene gesp
 screens-iris-was-updated = Iris wurde aktualisiert
 screens-close-other-tabs-windows = Schließe die anderen Tabs und Fenster von Iris, um weiterzumachen. Deine Nachrichten bleiben erhalten.
 signout-sign-out = Abmelden?
-signout-without-recovery-key-will = Ohne Wiederherstellungsschlüssel kannst du deine Nachrichten nie wieder lesen.
+signout-without-recovery-key-will = Wenn kein anderes deiner Geräte mehr funktioniert, kannst du deine Nachrichten nie wieder lesen.
 signout-they-come-back-when = Sie kommen zurück, wenn du dich wieder mit deinem Passwort oder Passkey anmeldest.
 signout-get-them-back-will = Um sie zurückzubekommen, brauchst du den Wiederherstellungsschlüssel, den du notiert hast.
-signout-only-device-messages-signing = Dies ist das einzige Gerät mit deinen Nachrichten, und das Abmelden löscht sie hier. { $outlook }
+signout-deletes-messages-here = Das Abmelden löscht deine Nachrichten und ihre Schlüssel in diesem Browser. { $outlook }
 signout-one-message-messages-not = { $count ->
         [one] Eine Nachricht wurde
        *[other] { $count } Nachrichten wurden

@@ -27,7 +27,6 @@ notify-unsupported = Not supported by this browser.
 notify-denied = Your browser blocks them for this page.
 notify-not-in-front = When this page is not in front.
 notify-reach-on = Also when this page is closed.
-notify-reach-no-account = Only while this page is open, because you have no account.
 notify-reach-not-in-browser = Only while this page is open: this browser has no push service, or cannot reach it.
 notify-reach-not-on-server = Only while this page is open: this server sends none.
 notify-reach-no-answer = The server does not have this setting yet. It gets it when this page connects again.

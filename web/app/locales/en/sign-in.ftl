@@ -58,6 +58,11 @@ credentials-remove-passkey = Remove passkey { $number }
 credentials-passkey-is-added = The passkey is added
 credentials-add-passkey = Add a passkey
 credentials-change-password = Change the password
+credentials-choose-recovery-password = Choose a recovery password
+credentials-change-recovery-password = Change the recovery password
+credentials-recovery-password = Recovery password
+credentials-recovery-password-opens = It opens your messages on a new device, after you have signed in as usual. It does not sign you in.
+credentials-only-open-messages = A password or passkey does not sign you in here. It brings your messages back on a new device.
 credentials-password-is-set = The password is set
 credentials-new-password = New password
 credentials-other-devices-signed-out = Your other devices are signed out. Your passkeys keep working.
@@ -126,10 +131,10 @@ screens-version-cannot-read-what = This version cannot read what that one has st
 screens-iris-was-updated = Iris was updated
 screens-close-other-tabs-windows = Close its other tabs and windows to go on. Your messages are kept.
 signout-sign-out = Sign out?
-signout-without-recovery-key-will = Without a recovery key you will never be able to read your messages again.
+signout-without-recovery-key-will = Unless another of your devices still works, you will never be able to read your messages again.
 signout-they-come-back-when = They come back when you sign in again with your password or passkey.
 signout-get-them-back-will = To get them back, you will need the recovery key that you have written down.
-signout-only-device-messages-signing = This is the only device that has your messages, and signing out deletes them here. { $outlook }
+signout-deletes-messages-here = Signing out deletes your messages and their keys in this browser. { $outlook }
 signout-one-message-messages-not = { $count ->
         [one] One message has
        *[other] { $count } messages have

@@ -36,11 +36,20 @@ const OF_PROTOCOL = ['busy', 'data_corrupt', 'draining', 'rate_limited', 'storag
 /** Fields whose texts people have chosen. */
 const NAMES = ['name', 'title', 'label', 'taken_by'];
 
+/** The user of this page, if that user has tokens in place of a session. */
+let holder: { user: string; device: string; token: () => Promise<string> } | undefined;
+
+/** Sends a token with each further request of this user. The server takes it for display names, notifications and recovery. */
+export function sendTokens(of: NonNullable<typeof holder>): void {
+  holder = of;
+}
+
 export async function post<T>(path: string, body: object): Promise<T> {
+  const own = 'user' in body && body.user === holder?.user ? holder : undefined;
   const response = await fetch(`/api/v1/${path}`, {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify(body),
+    headers: { 'Content-Type': 'application/json', ...(own && { Authorization: `Bearer ${await own.token()}` }) },
+    body: JSON.stringify({ device: own?.device, ...body }),
     // With the page's own policy, some browsers would send the origin `null`.
     referrerPolicy: 'same-origin',
   }).catch(() => undefined);

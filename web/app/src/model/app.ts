@@ -3,9 +3,8 @@
 import { batch, computed, signal } from '@preact/signals';
 import { Iris, IrisError, type Options, type State, type With } from '@iris/sdk';
 import { Tokens } from './account.js';
-import { post } from './api.js';
+import { post, sendTokens } from './api.js';
 import { Arrivals } from './arrivals.js';
-import { findBotsWith } from './bots.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
 import { explain } from './errors.js';
@@ -83,8 +82,8 @@ export class App {
     const { user, device } = session;
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
-    if (session.isAccount) openDirectory(user, await profile.names(user));
-    else findBotsWith(() => tokens.get());
+    if (!session.isAccount) sendTokens({ user, device, token: () => tokens.get() });
+    openDirectory(user, await profile.names(user), session.isAccount === true);
     // Events come as soon as the client is connected, so nothing may be awaited between that and `#listen`.
     const [preferences, marks, drafts] = await Promise.all([profile.preferences(user), profile.marks(user), profile.drafts(user)]);
     const iris = await Iris.connect({
@@ -427,7 +426,7 @@ export class App {
 
   /** Signs out of this browser, unless messages or the last keys would be lost by it: then the person is asked. */
   async signOut(isSure = false): Promise<void> {
-    if (!isSure && (this.unsent > 0 || this.keys.isLastDevice)) {
+    if (!isSure && (this.unsent > 0 || (await this.recovery.mayHaveLastKeys()))) {
       this.dialog.value = 'signOut';
       return;
     }

@@ -1,8 +1,7 @@
-/** Display names, the list of colleagues and the search in it. Only users with an account have them; the others see user names. */
+/** Display names, the list of colleagues and the search in it. A user who has only tokens gets the names, but no list and no search. */
 
 import { signal, type Signal } from '@preact/signals';
 import { post } from './api.js';
-import { learnBots } from './bots.js';
 
 /** The most users that one request may name. */
 const PROFILES_MAX = 50;
@@ -20,17 +19,21 @@ const unasked = new Set<string>();
 /** Users whom the directory was asked for, and does not have. */
 const missing = signal<ReadonlySet<string>>(new Set());
 const suspended = signal<ReadonlySet<string>>(new Set());
+const bots = signal<ReadonlySet<string>>(new Set());
 let me: string | undefined;
+let isSearchable = false;
 let isAsking = false;
 
-/** Begins to use the directory with the session of `user`. */
-export function openDirectory(user: string, stored: ReadonlyMap<string, string> = new Map()): void {
+/** Begins to use the directory as `user`. */
+export function openDirectory(user: string, stored: ReadonlyMap<string, string> = new Map(), hasSession = true): void {
   me = user;
+  isSearchable = hasSession;
   learnedNames.value = stored;
 }
 
+/** Returns `true` if the user may list and search colleagues. */
 export function hasDirectory(): boolean {
-  return me !== undefined;
+  return isSearchable;
 }
 
 /** Returns a user's display name. It is the user name until the server has first told it. */
@@ -66,13 +69,19 @@ export function isSuspended(user: string): boolean {
   return suspended.value.has(user);
 }
 
+export function isBot(user: string): boolean {
+  // The answer about a name also tells if it is a bot's.
+  nameSignal(user);
+  return bots.value.has(user);
+}
+
 export function displayName(user: string): string {
   return nameSignal(user).value;
 }
 
 /** Returns `true` if nothing says that this user exists: there is no directory, or it has answered without the user. */
 export function isUnlisted(user: string): boolean {
-  return me === undefined || missing.value.has(user);
+  return !isSearchable || missing.value.has(user);
 }
 
 /** Returns the users whose names match a text. */
@@ -114,7 +123,8 @@ async function ask(): Promise<void> {
 }
 
 function learn({ users }: Found): void {
-  learnBots(users.filter(({ bot }) => bot).map(({ user }) => user));
+  const newBots = users.filter(({ user, bot }) => bot && !bots.peek().has(user)).map(({ user }) => user);
+  if (newBots.length > 0) bots.value = new Set([...bots.peek(), ...newBots]);
   for (const { user, name } of users) {
     if (!names.has(user)) names.set(user, signal(name));
     nameSignal(user).value = name;

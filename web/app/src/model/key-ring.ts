@@ -31,7 +31,7 @@ export interface Installation {
 }
 
 export class KeyRing {
-  /** Undefined for a user with a token, and until the server has answered. */
+  /** Undefined until the server has answered. */
   readonly account = signal<OwnAccount | undefined>(undefined);
   /** The server's word, with the refusal of a wrap under the password that this browser remembers. */
   readonly state = computed(() => {
@@ -83,7 +83,6 @@ export class KeyRing {
 
   /** Reads the account. Unless this tab has made the last change, a new version may mean a new password, so the proofs go. */
   async refresh(isOwnChange = false): Promise<void> {
-    if (!this.#app.session.isAccount) return;
     const account = await readAccount(this.#app.user);
     if (!isOwnChange && account.recovery?.version !== this.state.value?.version) this.#proofs.clear();
     await this.#show(account);
@@ -186,7 +185,8 @@ export class KeyRing {
   /** Changes the account, unless it cannot have wraps. Fails if another device has changed them since the last read. */
   async store(change: Change): Promise<void> {
     const { value: account } = this.account;
-    if (!account?.recovery) return;
+    // The server needs to know nothing about a user who has only tokens and no recovery password.
+    if (!account?.recovery || !(this.#app.session.isAccount || account.password)) return;
     const body = { user: this.#app.user, version: account.recovery.version, ...change };
     const { recovery } = await post<{ recovery: RecoveryState }>('account/recovery', body);
     await this.#show({ ...account, recovery });

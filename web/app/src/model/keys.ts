@@ -29,8 +29,6 @@ export class Keys {
     return status !== undefined && 'has_recovery_key' in status && status.has_recovery_key;
   });
   readonly asking = computed(() => this.devices.value?.filter(({ state, current }) => state === 'asks_for_approval' && !current) ?? []);
-  /** Another device of the user can approve new ones. */
-  readonly hasOthers = computed(() => this.devices.value?.some(({ state, current, session }) => state === 'approved' && !current && session) ?? false);
 
   readonly #app: App;
   #linkKey: string | undefined;
@@ -95,11 +93,6 @@ export class Keys {
     if (before === undefined) void this.#readWaits();
     if (encryption.status === 'waiting_for_approval') this.#useLinkKey();
     return encryption.status === 'ready' && (before === 'waiting_for_approval' || before === 'removed');
-  }
-
-  /** No other device is known that could approve a new one. */
-  get isLastDevice(): boolean {
-    return this.isReady.value && !this.hasOthers.value;
   }
 
   /**

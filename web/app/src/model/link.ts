@@ -36,6 +36,13 @@ export function takeAccountLink(): string | undefined {
   return wholeLink()?.split('&')[0];
 }
 
+/** Opens a link that was pasted, at this page's own address. Returns `false` if the text is no link to an account. */
+export function openPastedLink(text: string): boolean {
+  const at = text.indexOf(PREFIX);
+  if (at >= 0) location.hash = text.slice(at).trim();
+  return at >= 0;
+}
+
 /** Forgets this tab's link, once it is used or does not work. */
 export function dropAccountLink(): void {
   history.replaceState(null, '');

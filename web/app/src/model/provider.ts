@@ -11,6 +11,10 @@ import { t } from './words.js';
 const PREFIX = '#sign-on&';
 /** Channel on which the window of a re-authentication names its user to the page that has opened it. */
 const CHANNEL = 'iris-reauthenticated';
+/** Key in the tab's storage. It is set during a visit that is to make a new account, although an invitation may be waiting. */
+const WITHOUT_INVITATION = 'iris.without-invitation';
+/** Key in the tab's storage of the issuer that this tab has last visited. */
+const LAST_ISSUER = 'iris.issuer';
 
 interface Destination {
   url: string;
@@ -26,7 +30,15 @@ type Finished = ({ done: 'signed_in' } & Granted) | { done: 'connected' | 'reaut
 
 /** Leaves this page to sign in at a provider. With a link, the link's account is connected to the provider first. */
 export async function signInAtProvider({ issuer }: Provider, link?: string): Promise<void> {
+  sessionStorage.setItem(LAST_ISSUER, issuer);
+  sessionStorage.removeItem(WITHOUT_INVITATION);
   location.assign((await post<Destination>('provider/sign-in', { issuer, link })).url);
+}
+
+/** Visits the last provider again, for somebody who has said that no invitation is theirs. */
+export async function signInWithoutInvitation(): Promise<void> {
+  sessionStorage.setItem(WITHOUT_INVITATION, 'true');
+  location.assign((await post<Destination>('provider/sign-in', { issuer: sessionStorage.getItem(LAST_ISSUER) })).url);
 }
 
 /** Leaves this page to connect the account of `user` to a provider. */
@@ -69,7 +81,8 @@ export async function finishVisit(profile: Profile, answer: ProviderAnswer): Pro
   const known = await Promise.all((await profile.users()).map((user) => profile.session(user)));
   const accounts = known.filter((session): session is Session => session?.isAccount === true);
   const devices = Object.fromEntries(accounts.map(({ user, device }) => [user, device]));
-  const finished = await post<Finished>('provider/finish', { state: '', ...answer, device: newDevice(), devices });
+  const asks = sessionStorage.getItem(WITHOUT_INVITATION) === null;
+  const finished = await post<Finished>('provider/finish', { state: '', ...answer, device: newDevice(), devices, asks_for_invitation: asks });
   if (finished.done === 'reauthenticated') {
     new BroadcastChannel(CHANNEL).postMessage(finished.user);
     return { done: finished.done };

@@ -20,7 +20,7 @@ export interface OwnAccount {
   fresh_for_s: number;
   /** The provider of single sign-on to which the account is connected. */
   provider?: Provider;
-  /** The user may choose no password and no passkey. */
+  /** A password or passkey of the user does not sign in. It re-authenticates, and opens the history. */
   only_provider?: boolean;
 }
 

@@ -36,6 +36,16 @@ export class Recovery {
   readonly isKeyLost = computed(() => this.#app.keys.hasRecoveryKey.value && this.#ring.isKeyLost.value);
   readonly isWritten = computed(() => this.#app.keys.hasRecoveryKey.value && !this.isKeyLost.value && this.state.value?.written !== false);
   readonly way = computed<Way>(() => (this.wrapped.value.length > 0 ? 'sign_in' : this.isWritten.value ? 'written_key' : 'none'));
+  /** A password or passkey of this user does not sign in, and only brings the messages back. */
+  readonly isUnlockOnly = computed(() => !this.#app.session.isAccount || this.account.value?.only_provider === true);
+  /** The user has no password, and may choose one that brings the messages back. */
+  readonly canChoosePassword = computed(() => {
+    const account = this.account.value;
+    const state = this.state.value;
+    // A token proves enough only for a user who has no other way in.
+    const isAllowed = this.#app.session.isAccount || (account?.fresh_for_s ?? 0) > 0;
+    return isAllowed && account?.password === false && state?.allows_password === true && !state.refuses_password;
+  });
   /** The credentials that can have a wrap, as far as this browser knows. */
   readonly wrappable = computed(() => {
     const plain = this.#app.preferences.value.plainPasskeys ?? [];
@@ -57,8 +67,7 @@ export class Recovery {
 
   /** Uses the proof of the sign-in, and follows the status of this device from then on. */
   start(): void {
-    const { session, keys, user } = this.#app;
-    if (!session.isAccount) return;
+    const { keys, user } = this.#app;
     const proof = takeProofs(user, (later) => void this.#quietly(() => this.#take(later)));
     if (proof) {
       if (keys.isOn) this.pending.value = 'sign_in';
@@ -77,6 +86,17 @@ export class Recovery {
   /** Reads the account again. */
   refresh(): Promise<void> {
     return this.#step(() => this.#ring.refresh());
+  }
+
+  /**
+   * Returns `true` unless the server has just confirmed that a wrap or a written key brings this browser's keys back. Other devices do
+   * not count, because a device stays in the list after it is wiped.
+   */
+  async mayHaveLastKeys(): Promise<boolean> {
+    const { keys, state } = this.#app;
+    if (!keys.isReady.value) return false;
+    if (state.value.status !== 'live' && state.value.status !== 'syncing') return true;
+    return this.refresh().then(() => this.way.value === 'none', () => true);
   }
 
   /** Asks for a credential that has a wrap, and approves this browser with it. */
@@ -104,8 +124,8 @@ export class Recovery {
     const credentials = this.#app.keys.isOn ? this.wrapped.value : (this.state.value?.wrapped ?? []);
     if (this.#ring.key === undefined && credentials.length > 0) {
       const account = this.account.value;
-      // A provider opens no wrap, but it makes the session fresh, like a credential without one.
-      const hasOthers = account?.provider !== undefined || (account?.passkeys.length ?? 0) + Number(account?.password) > credentials.length;
+      // A provider or a token opens no wrap, but it makes the session fresh, like a credential without one.
+      const hasOthers = account?.provider !== undefined || !this.#app.session.isAccount || (account?.passkeys.length ?? 0) + Number(account?.password) > credentials.length;
       await this.#prove({ credentials, skip: hasOthers ? skip : undefined });
     }
     return this.#ring.key !== undefined;
@@ -156,16 +176,19 @@ export class Recovery {
     }
   }
 
-  /** Sets the password, together with its wrap if {@link unlock} has got the key. */
-  async setPassword(typed: string): Promise<void> {
+  /** Sets the password, together with its wrap if {@link unlock} has got the key, or if the person has typed it. */
+  async setPassword(typed: string, writtenKey?: string): Promise<void> {
     const { user } = this.#app;
     const { signInSecret, wrappingKey } = await choosePassword(user, typed);
+    if (writtenKey !== undefined) await this.useWrittenKey(writtenKey);
     // The time in which the key stays in memory may have ended while the form was open.
     if (this.state.value?.wrapped.includes(PASSWORD) && !this.#isWrapGivenUp) await this.unlock();
     const { key } = this.#ring;
     const isWrapped = key !== undefined && this.state.value?.wrapped.includes(PASSWORD) && this.#ring.takesWrap(PASSWORD);
     await postFresh(user, 'account/password', { sign_in_secret: signInSecret, wrap: isWrapped ? await wrap(user, wrappingKey, [key]) : undefined });
     await this.#quietly(() => this.#ring.refresh(true).then(() => this.#take({ credential: PASSWORD, wrappingKey, signInSecret })));
+    // The server has kept nothing about a user with tokens so far.
+    if (writtenKey !== undefined && this.state.value?.written !== true) await this.#quietly(() => this.#ring.store({ written: true }));
   }
 
   /** Gets what a change of the credentials needs. Returns `true` if that includes the recovery key. */

@@ -9,7 +9,7 @@ import { chooseUser } from './signin.js';
 import { language } from './words.js';
 
 /** The state of this browser's subscription. With any state but `on`, only an open page shows notifications. */
-export type Reach = 'unknown' | 'off' | 'on' | 'noAccount' | 'notInBrowser' | 'notOnServer' | 'noAnswer';
+export type Reach = 'unknown' | 'off' | 'on' | 'notInBrowser' | 'notOnServer' | 'noAnswer';
 
 /** The result of a test for one device, with the words of `docs/operate/notifications.md`. */
 export interface Tested {
@@ -90,7 +90,6 @@ export async function test(app: App): Promise<Tested[]> {
 function update(app: App): Promise<unknown> {
   const change = async (): Promise<Reach> => {
     const { notifications, hideNames: isHidden = false } = app.preferences.peek();
-    if (!app.session.isAccount) return 'noAccount';
     if (!notifications || permission() !== 'granted') return post('notifications/unsubscribe', { user: app.user }).then(() => 'off');
     if (app.preferences.peek().language !== language()) await app.prefer({ language: language() });
     return (await subscribe(await serviceWorker(), app.user, isHidden)) ? 'on' : 'notOnServer';

@@ -3,9 +3,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
-import { isBot } from '../model/bots.js';
 import type { Chat } from '../model/chat.js';
-import { displayName } from '../model/directory.js';
+import { displayName, isBot } from '../model/directory.js';
 import { membersOf } from '../model/mentions.js';
 import { locale, t } from '../model/words.js';
 import { Icon } from './icons.js';

@@ -9,6 +9,7 @@ import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { IconButton, Switch } from './parts.js';
 import { ProviderSetting } from './provider.js';
+import { CodeField } from './recovery.js';
 
 interface ChangeProps {
   app: App;
@@ -20,17 +21,15 @@ interface ChangeProps {
 export function Credentials({ app }: { app: App }) {
   const { recovery } = app;
   const account = recovery.account.value;
-  const [change, setChange] = useState<{ passkey?: string; canReplaceKey: boolean }>();
+  const [removal, setRemoval] = useState<{ id: string; canReplaceKey: boolean }>();
   const { problem, attempt } = useAttempts();
   useEffect(() => attempt(() => recovery.refresh()), []);
-  const prepare = async () => (await recovery.prepareChange()) && app.keys.isOn && recovery.wrapped.value.length > 0;
-  const setPassword = async () => setChange({ canReplaceKey: (await prepare()) && account?.password === true });
-  const remove = async (passkey: string) => setChange({ passkey, canReplaceKey: await prepare() });
-  const props = { app, canReplaceKey: change?.canReplaceKey ?? false, close: () => setChange(undefined) };
+  const remove = async (id: string) => setRemoval({ id, canReplaceKey: await prepare(app) });
   return (
     <section aria-label={t('credentials-signing-in')}>
       <h3>{t('credentials-signing-in')}</h3>
       {account && <ProviderSetting user={app.user} account={account} />}
+      {account?.only_provider && <p class="hint">{t('credentials-only-open-messages')}</p>}
       {account?.passkeys.map((id, at) => (
         <div key={id} class="setting">
           <span class="setting-text">
@@ -40,38 +39,72 @@ export function Credentials({ app }: { app: App }) {
           <IconButton icon="trash" label={t('credentials-remove-passkey', { number: at + 1 })} onClick={() => attempt(() => remove(id))} />
         </div>
       ))}
-      {account && !account.only_provider && hasPasskeys() && (
+      {account && hasPasskeys() && (
         <button type="button" class="row-button" onClick={() => attempt(() => recovery.addPasskey().then(() => say(t('credentials-passkey-is-added'))))}>
           <Icon name="plus" /> {t('credentials-add-passkey')}
         </button>
       )}
-      {account && !account.only_provider && (
-        <button type="button" class="row-button" onClick={() => attempt(setPassword)}>
-          <Icon name="key" /> {account.password ? t('credentials-change-password') : t('choose-password')}
-        </button>
-      )}
+      <PasswordButton app={app} />
       <Problem text={problem} />
-      {change && (change.passkey === undefined ? <NewPassword {...props} /> : <Removal {...props} id={change.passkey} />)}
+      {removal && <Removal app={app} {...removal} close={() => setRemoval(undefined)} />}
     </section>
   );
 }
 
+/** Gets what a change of the credentials needs. Returns `true` if this browser can then replace the recovery key. */
+async function prepare({ recovery, keys }: App): Promise<boolean> {
+  return (await recovery.prepareChange()) && keys.isOn && recovery.wrapped.value.length > 0;
+}
+
+export function passwordLabel({ recovery }: App): string {
+  const hasPassword = recovery.account.value?.password === true;
+  if (recovery.isUnlockOnly.value) return hasPassword ? t('credentials-change-recovery-password') : t('credentials-choose-recovery-password');
+  return hasPassword ? t('credentials-change-password') : t('choose-password');
+}
+
+/** The button that sets or changes the password. One that could neither sign in nor bring the messages back is not offered. */
+export function PasswordButton({ app }: { app: App }) {
+  const { recovery } = app;
+  const account = recovery.account.value;
+  const [change, setChange] = useState<{ canReplaceKey: boolean }>();
+  const { problem, attempt } = useAttempts();
+  const mayChange = account?.password === true && (app.session.isAccount || account.fresh_for_s > 0);
+  if (!account || (recovery.isUnlockOnly.value && !mayChange && !recovery.canChoosePassword.value)) return null;
+  const open = async () => setChange({ canReplaceKey: (await prepare(app)) && account.password });
+  return (
+    <>
+      <button type="button" class="row-button" onClick={() => attempt(open)}>
+        <Icon name="key" /> {passwordLabel(app)}
+      </button>
+      {problem !== '' && <Problem text={problem} />}
+      {change && <NewPassword app={app} {...change} close={() => setChange(undefined)} />}
+    </>
+  );
+}
+
 export function NewPassword({ app, canReplaceKey, close }: ChangeProps) {
+  const { recovery } = app;
   const [hasLeaked, setLeaked] = useState(false);
-  const save = async (password: string) => {
-    await app.recovery.setPassword(password);
+  const isUnlockOnly = recovery.isUnlockOnly.value;
+  // The work changes the account, and must not change the form.
+  const [needsKey] = useState(isUnlockOnly && recovery.way.value === 'written_key');
+  const [endsSessions] = useState(app.session.isAccount && (!isUnlockOnly || recovery.account.value?.password));
+  const save = async (password: string, key: string) => {
+    await recovery.setPassword(password, needsKey ? key : undefined);
     await finish(app, hasLeaked, t('credentials-password-is-set'));
     close();
   };
   return (
-    <FormDialog title={t('credentials-new-password')} close={close}>
-      <Form attempts={useAttempts()} submit={(value) => save(value('password'))}>
-        <p class="form-note">{t('credentials-other-devices-signed-out')}</p>
+    <FormDialog title={isUnlockOnly ? t('credentials-recovery-password') : t('credentials-new-password')} close={close}>
+      <Form attempts={useAttempts()} submit={(value) => save(value('password'), value('current'))}>
+        {isUnlockOnly && <p class="form-note">{t('credentials-recovery-password-opens')}</p>}
+        {endsSessions && <p class="form-note">{t('credentials-other-devices-signed-out')}</p>}
         <input hidden readOnly autocomplete="username" value={app.user} />
         <label>
           {t('new-password-at-least')}
           <input class="field" name="password" type="password" required autofocus autocomplete="new-password" />
         </label>
+        {needsKey && <CodeField label={t('recovery-your-recovery-key')} name="current" />}
         {canReplaceKey && <Leak app={app} label={t('credentials-somebody-else-may-know')} on={hasLeaked} set={setLeaked} />}
         <button type="submit" class="button">
           {t('use-this-password')}

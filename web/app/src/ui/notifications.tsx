@@ -17,7 +17,6 @@ const REACHES: Record<Reach, string> = {
   unknown: 'notify-not-in-front',
   off: 'notify-not-in-front',
   on: 'notify-reach-on',
-  noAccount: 'notify-reach-no-account',
   notInBrowser: 'notify-reach-not-in-browser',
   notOnServer: 'notify-reach-not-on-server',
   noAnswer: 'notify-reach-no-answer',
@@ -78,7 +77,7 @@ export function NotificationSettings({ app }: { app: App }) {
           </select>
         </label>
       )}
-      {app.session.isAccount && <Test app={app} />}
+      <Test app={app} />
     </>
   );
 }

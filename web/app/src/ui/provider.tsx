@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { sentenceOf } from '../model/api.js';
+import { ApiError, sentenceOf } from '../model/api.js';
 import { type Organisation, readOrganisation } from '../model/organisation.js';
 import type { Profile, Session } from '../model/profile.js';
 import { connectProvider, finishVisit, type ProviderAnswer, signInAtProvider } from '../model/provider.js';
@@ -11,6 +11,7 @@ import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { Problem, useAttempts } from './forms.js';
 import { Icon, Logo } from './icons.js';
+import { InvitationQuestion, NEEDS_INVITATION } from './invited.js';
 
 interface ReturnProps {
   answer: ProviderAnswer;
@@ -71,7 +72,7 @@ export function ProviderSetting({ user, account }: { user: string; account: OwnA
 
 /** The page to which a provider sends people back. It shows something only after a failure or a re-authentication. */
 export function ReturnFromProvider({ answer, profile, signedIn }: ReturnProps): JSX.Element {
-  const [shown, setShown] = useState<{ title: string; text: string }>();
+  const [shown, setShown] = useState<{ title: string; text: string; code?: string }>();
   useEffect(() => {
     const finish = async (): Promise<void> => {
       const visited = await finishVisit(profile, answer);
@@ -84,8 +85,12 @@ export function ReturnFromProvider({ answer, profile, signedIn }: ReturnProps): 
       await signedIn(visited.session);
       if (visited.done === 'connected') say(t('provider-is-connected'));
     };
-    finish().catch((error: unknown) => setShown({ title: t('provider-has-not-worked'), text: sentenceOf(error) }));
+    finish().catch((error: unknown) => {
+      const code = error instanceof ApiError ? error.code : '';
+      setShown({ title: code === 'may_be_invited' ? t('provider-were-you-invited') : t('provider-has-not-worked'), text: sentenceOf(error), code });
+    });
   }, [answer, profile, signedIn]);
+  const asksForLink = NEEDS_INVITATION.includes(shown?.code ?? '');
   return (
     <main class="screen" aria-label={t('credentials-signing-in')} aria-live="assertive" aria-busy={!shown}>
       <Logo size={64} />
@@ -93,7 +98,8 @@ export function ReturnFromProvider({ answer, profile, signedIn }: ReturnProps): 
         <>
           <h1>{shown.title}</h1>
           <p>{shown.text}</p>
-          <a class="button" href="/">
+          {asksForLink && <InvitationQuestion canSkip={shown.code === 'may_be_invited'} />}
+          <a class={asksForLink ? 'link' : 'button'} href="/">
             {t('provider-back-to-iris')}
           </a>
         </>

@@ -7,7 +7,7 @@ import { hasPasskeys } from '../model/passkeys.js';
 import { PASSWORD } from '../model/proofs.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
-import { NewPassword } from './credentials.js';
+import { NewPassword, PasswordButton, passwordLabel } from './credentials.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { Switch } from './parts.js';
@@ -34,9 +34,10 @@ export function CodeField({ label, name, autofocus = false }: { label: string; n
 }
 
 /** Returns the words for some credentials, such as "your password or a passkey". */
-function namesOf(credentials: readonly string[]): string {
+function namesOf(credentials: readonly string[], app: App): string {
   if (!credentials.includes(PASSWORD)) return t('recovery-your-passkey');
-  return credentials.length > 1 ? t('recovery-your-password-or-passkey') : t('recovery-your-password');
+  if (credentials.length > 1) return t('recovery-your-password-or-passkey');
+  return app.recovery.isUnlockOnly.value ? t('recovery-your-recovery-password') : t('recovery-your-password');
 }
 
 /** Tells somebody with an account that nothing would bring the messages back. Most people never see it. */
@@ -47,7 +48,7 @@ export function RecoveryNotice({ app }: { app: App }) {
   const state = recovery.state.value;
   if (isChoosing) return <NewPassword app={app} canReplaceKey={false} close={() => setChoosing(false)} />;
   const isPostponed = Date.now() - (app.preferences.value.recoveryPostponedAt ?? 0) < POSTPONED_MS;
-  if (!state || !app.keys.isReady.value || recovery.pending.value !== 'none' || isPostponed) return null;
+  if (!state || !app.session.isAccount || !app.keys.isReady.value || recovery.pending.value !== 'none' || isPostponed) return null;
   const makeKey = { label: t('make-recovery-key'), run: () => (app.dialog.value = 'recoveryKey') };
   const notice = (text: string, { label, run }: { label: string; run: () => unknown }) => (
     <Notice app={app} text={text}>
@@ -65,26 +66,28 @@ export function RecoveryNotice({ app }: { app: App }) {
   const canSetUp = !app.keys.hasRecoveryKey.value || recovery.isKeyLost.value;
   if (canSetUp && recovery.wrappable.value.length > 0) {
     const setUp = () => recovery.setUp().then(() => recovery.way.value === 'sign_in' && say(t('recovery-done-signing-in-now')));
-    return notice(t('recovery-give-once-signing-in', { danger, credential: namesOf(recovery.wrappable.value) }), { label: t('recovery-protect-my-messages'), run: setUp });
+    return notice(t('recovery-give-once-signing-in', { danger, credential: namesOf(recovery.wrappable.value, app) }), { label: t('recovery-protect-my-messages'), run: setUp });
   }
   const account = recovery.account.value;
+  const choose = () => recovery.prepareChange().then(() => setChoosing(true));
   if (account?.provider && (account.only_provider || account.passkeys.length === 0)) {
+    const offer = (label: string, run: () => unknown) => (
+      <button type="button" class="button" onClick={() => attempt(async () => run())}>
+        {label}
+      </button>
+    );
+    const offersPasskey = canSetUp && account.passkeys.length === 0 && hasPasskeys();
+    const offersPassword = canSetUp && recovery.canChoosePassword.value;
     return (
       <Notice app={app} text={t('provider-does-not-bring-back', { danger, provider: account.provider.name })}>
-        {canSetUp && !account.only_provider && hasPasskeys() && (
-          <button type="button" class="button" onClick={() => attempt(() => recovery.addPasskey())}>
-            {t('credentials-add-passkey')}
-          </button>
-        )}
-        <button type="button" class="button" onClick={makeKey.run}>
-          {makeKey.label}
-        </button>
+        {offersPasskey && offer(t('credentials-add-passkey'), () => recovery.addPasskey())}
+        {offersPassword && offer(passwordLabel(app), choose)}
+        {!(offersPasskey && offersPassword) && offer(makeKey.label, makeKey.run)}
         <Problem text={problem} />
       </Notice>
     );
   }
-  if (canSetUp && !account?.password && state.allows_password && !state.refuses_password) {
-    const choose = () => recovery.prepareChange().then(() => setChoosing(true));
+  if (canSetUp && recovery.canChoosePassword.value) {
     return notice(t('recovery-passkey-cannot-bring-them', { danger }), { label: t('choose-password'), run: choose });
   }
   return notice(t('recovery-recovery-key-brings-them', { danger }), makeKey);
@@ -115,7 +118,7 @@ export function OtherWaysIn({ app }: { app: App }) {
     <>
       {wrapped.length > 0 && (
         <button type="button" class="button" onClick={() => attempt(() => app.recovery.approve())}>
-          {t('recovery-use', { credential: namesOf(wrapped) })}
+          {t('recovery-use', { credential: namesOf(wrapped, app) })}
         </button>
       )}
       <Problem text={problem} />
@@ -132,7 +135,7 @@ export function RecoverySettings({ app }: { app: App }) {
   const account = recovery.account.value;
   const hasPassword = wrapped.includes(PASSWORD);
   const texts = {
-    sign_in: t('recovery-sign-in-on-new', { credential: namesOf(wrapped) }),
+    sign_in: t(recovery.isUnlockOnly.value ? 'recovery-give-it-on-new' : 'recovery-sign-in-on-new', { credential: namesOf(wrapped, app) }),
     written_key: t('recovery-recovery-key-brings-messages'),
     none: t('recovery-messages-would-be-lost'),
   };
@@ -148,6 +151,7 @@ export function RecoverySettings({ app }: { app: App }) {
           set={(on) => setDialog(on ? { protects: PASSWORD } : 'endsPassword')}
         />
       )}
+      {recovery.isUnlockOnly.value && <PasswordButton app={app} />}
       {recovery.wrappable.value
         .filter((id) => id !== PASSWORD && !wrapped.includes(id))
         .map((id) => (
@@ -173,7 +177,7 @@ export function RecoverySettings({ app }: { app: App }) {
 
 function Protect({ app, close, credential }: Props & { credential: string }) {
   const [needsKey] = useState(app.recovery.way.value === 'written_key');
-  const name = namesOf([credential]);
+  const name = namesOf([credential], app);
   const protect = async (typed: string) => {
     await app.recovery.protect(credential, needsKey ? typed : undefined);
     say(t('recovery-done'));
@@ -182,7 +186,7 @@ function Protect({ app, close, credential }: Props & { credential: string }) {
   return (
     <FormDialog title={t('recovery-let-bring-your-messages', { credential: name })} close={close}>
       <Form attempts={useAttempts()} submit={(value) => protect(value('current'))}>
-        <p class="form-note">{t('recovery-signing-in-with-then', { credential: name })}</p>
+        <p class="form-note">{t(app.recovery.isUnlockOnly.value ? 'recovery-giving-it-then' : 'recovery-signing-in-with-then', { credential: name })}</p>
         {needsKey && <CodeField label={t('recovery-your-recovery-key')} name="current" autofocus />}
         <button type="submit" class="button">
           {t('recovery-turn-this-on')}

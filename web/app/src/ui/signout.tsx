@@ -8,13 +8,13 @@ import { rich } from './rich.js';
 export function SignOut({ app, close }: { app: App; close: () => void }) {
   const { unsent, keys } = app;
   const way = app.recovery.way.value;
-  const lacksKey = keys.isLastDevice && way === 'none';
+  const lacksKey = keys.isReady.value && way === 'none';
   return (
     <Dialog title={t('signout-sign-out')} close={close}>
       <div class="form">
-        {keys.isLastDevice && (
+        {keys.isReady.value && (
           <p>
-            {rich('signout-only-device-messages-signing', {
+            {rich('signout-deletes-messages-here', {
               outlook: lacksKey ? (
                 <strong>{t('signout-without-recovery-key-will')}</strong>
               ) : (

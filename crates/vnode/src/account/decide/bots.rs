@@ -124,7 +124,7 @@ impl Deciding<'_> {
     }
 
     /// Refuses a token that is revoked itself, or whose device is.
-    fn check_token(
+    pub(super) fn check_token(
         &self,
         id: [u8; 16],
         issued_at: Timestamp,
@@ -145,6 +145,7 @@ impl Deciding<'_> {
         let event = revoke_tokens::revoke_token(self.state, user, (id, expires_at), self.now, chunk);
         self.changes.events.push(event);
         self.report(self.now, Revoked::Token { id, expires_at });
+        self.end_sessions(|session| session.token == id);
     }
 
     fn is_token_revoked(&self, id: [u8; 16], issued_at: Timestamp) -> bool {

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_server_limits::PASSKEYS_MAX;
-use iris_types::Timestamp;
+use iris_types::{ErrorCode, Refusal, Timestamp};
 
 use super::recovery::check_wrap;
 use super::{Decided, Deciding};
@@ -30,17 +30,33 @@ impl Deciding<'_> {
     /// Changes the credentials. The account's link stays, so that an intruder cannot prevent a recovery.
     pub(super) fn change_credentials(&mut self, secret: SecretHash, change: CredentialChange) -> Decided<()> {
         self.check_fresh(secret)?;
-        let mut list = self.active_account()?.credentials.clone();
+        let is_of_token = self.live_session(secret)?.is_of_token();
+        let account = self.active_account()?;
+        // A token must neither become a way in, nor replace one.
+        if is_of_token
+            && (account.can_sign_in() || !matches!(change, CredentialChange::SetUnlockPassword { .. }))
+        {
+            return Err(Refusal::new(ErrorCode::NotAllowed).into());
+        }
+        let mut list = account.credentials.clone();
         let has_id = |one: &Credential, id: &[u8]| matches!(one, Credential::Passkey(own) if own.id == id);
         let is_passkey = |one: &Credential| matches!(one, Credential::Passkey(_));
         match change {
             CredentialChange::SetPassword(hash) if !list.contains(&Credential::Password(hash)) => {
-                self.set_password(secret, Credential::Password(hash), Bytes::new())
+                self.set_password(Some(secret), Credential::Password(hash), Bytes::new(), false)
             }
             CredentialChange::SetDerivedPassword { hash, wrap }
                 if !list.contains(&Credential::DerivedPassword(hash)) =>
             {
-                self.set_password(secret, Credential::DerivedPassword(hash), wrap)
+                self.set_password(Some(secret), Credential::DerivedPassword(hash), wrap, false)
+            }
+            CredentialChange::SetUnlockPassword { hash, wrap }
+                if !list.contains(&Credential::DerivedPassword(hash)) =>
+            {
+                // Sessions may go back to a former password, from the time when that still signed in.
+                let may_have_signed_in = !is_of_token && !list.iter().all(is_passkey);
+                let only = may_have_signed_in.then_some(secret);
+                self.set_password(only, Credential::DerivedPassword(hash), wrap, is_of_token)
             }
             CredentialChange::AddPasskey(passkey) if !list.iter().any(|one| has_id(one, &passkey.id)) => {
                 if list.iter().filter(|one| is_passkey(one)).count() >= PASSKEYS_MAX {
@@ -74,17 +90,25 @@ impl Deciding<'_> {
         }
     }
 
-    /// Replaces the password and its wrap in one commit, and ends all sessions but that with this secret.
-    fn set_password(&mut self, secret: SecretHash, password: Credential, wrap: Bytes) -> Decided<()> {
+    /// Replaces the password and its wrap in one commit. With `only_session`, all other sessions end.
+    fn set_password(
+        &mut self,
+        only_session: Option<SecretHash>,
+        password: Credential,
+        wrap: Bytes,
+        is_unlock_only: bool,
+    ) -> Decided<()> {
         let account = self.active_account()?;
         let mut list = account.credentials.clone();
         list.retain(|one| matches!(one, Credential::Passkey(_)));
         list.push(password);
         let wrap = Wrap { credential: Bytes::new(), bytes: wrap };
         check_wrap(&wrap, &list, account.recovery.refuses_password)?;
-        self.end_sessions(|other| other.secret != secret);
+        self.end_sessions(|other| only_session.is_some_and(|secret| other.secret != secret));
         self.replace_credentials(list)?;
-        self.active_account()?.recovery.put(wrap);
+        let account = self.active_account()?;
+        account.is_unlock_only = is_unlock_only;
+        account.recovery.put(wrap);
         self.store_account();
         Ok(())
     }
