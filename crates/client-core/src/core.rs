@@ -90,6 +90,8 @@ pub struct ClientCore {
     window: usize,
     /// `true` if the server of the last login knows attributes.
     has_attributes: bool,
+    /// `true` if that server has the capability [`Capabilities::FORMAT_3`].
+    has_format_3: bool,
 }
 
 impl ClientCore {
@@ -106,6 +108,7 @@ impl ClientCore {
         Self {
             window: config.window.max(1),
             has_attributes: false,
+            has_format_3: false,
             config,
             random: fastrand::Rng::with_seed(seed),
             clock: restore_clock(&mut keys),

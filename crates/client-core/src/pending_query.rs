@@ -1,6 +1,7 @@
 //! Queries that are not answered completely. Each is sent again after a reconnect, and reads its answer page by page.
 
 mod answers;
+mod block;
 mod history;
 mod requests;
 
@@ -14,6 +15,7 @@ use iris_types::{
     RosterItem, Seq, Target, UserId,
 };
 
+use self::block::Blocking;
 use crate::history_read::{Edits, HistoryRead};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
@@ -56,6 +58,7 @@ enum QueryKind {
         after: Option<ConversationId>,
         limit: u64,
         items: Vec<ConversationSummary>,
+        only_blocked: bool,
     },
     Roster {
         group: ConversationId,
@@ -76,6 +79,7 @@ enum QueryKind {
         id: Option<MessageId>,
         change: IdempotentChange,
     },
+    Block(Blocking),
     Lookup {
         send: InDoubt,
         before: Option<Seq>,
@@ -164,17 +168,18 @@ impl PendingQueries {
     }
 
     /// Returns the requests of the queries that are due, and records them as in flight. `new_message_id` provides the
-    /// id for a creation or change of a group that has none yet.
+    /// id for a creation or change of a group that has none yet. `has_format_3` is `true` if the server has that capability.
     pub(crate) fn due(
         &mut self,
         now: Monotonic,
+        has_format_3: bool,
         mut new_message_id: impl FnMut() -> MessageId,
     ) -> Vec<(QueryNumber, Request)> {
         let mut due = Vec::new();
         for (number, query) in &mut self.queries {
             if matches!(query.state, State::At(at) if at <= now) || query.state == State::Due {
                 query.state = State::InFlight;
-                due.push((*number, query.kind.request(&mut new_message_id)));
+                due.push((*number, query.kind.request(has_format_3, &mut new_message_id)));
             }
         }
         due
@@ -221,6 +226,7 @@ impl PendingQueries {
             QueryKind::IdempotentChange { change: IdempotentChange::Change(group, change), .. } => {
                 Some((*group, change.clone()))
             }
+            QueryKind::Block(blocking) => Some((blocking.declined_group()?, GroupChange::Leave)),
             _ => None,
         }
     }
@@ -264,7 +270,7 @@ impl PendingQueries {
             | QueryKind::Receipts { .. } => true,
             QueryKind::Plain(request) => request.properties().access == Access::Read,
             // A search decides the fate of a message.
-            QueryKind::IdempotentChange { .. } | QueryKind::Lookup { .. } => false,
+            QueryKind::IdempotentChange { .. } | QueryKind::Block(_) | QueryKind::Lookup { .. } => false,
         };
         is_read && self.read_attempts_max.is_some_and(|most| query.refusals.saturating_add(1) >= most)
     }
@@ -274,7 +280,8 @@ impl PendingQueries {
         query.state = State::At(retry.at(query.refusals));
         query.refusals = query.refusals.saturating_add(1);
         // The id is dated in the future, so the server has committed nothing. The next attempt gets a new id.
-        if let QueryKind::IdempotentChange { id, .. } = &mut query.kind
+        if let QueryKind::IdempotentChange { id, .. } | QueryKind::Block(Blocking { id, .. }) =
+            &mut query.kind
             && code == ErrorCode::IdInFuture
             && !query.is_id_given
         {

@@ -21,6 +21,7 @@ pub enum Query {
     ///   first change could be repeated after the second one.
     /// - If a device revokes itself (`RevokeDevice`), the answer can be lost. [`crate::ClientEvent::Stopped`] then
     ///   takes its place.
+    /// - `BlockUser` also declines the open invitations of the blocked user.
     /// - `MarkRead` replaces an earlier one for the same conversation that is still waiting, and both get the same
     ///   answer. The read marker is stored and sent even after a restart, but then without an answer.
     /// - After `Watch`, the event [`crate::ClientEvent::Presence`] occurs for each user immediately and after each
@@ -32,6 +33,9 @@ pub enum Query {
     History(HistoryQuery),
     /// Requests the list of conversations. Ends with [`crate::ClientEvent::Conversations`].
     Conversations(ConversationsQuery),
+    /// Requests the direct conversations with the users whom this one has blocked. Those without a message have the
+    /// `last_seq` 0, and are missing before the server's upgrade is finished. Ends with [`crate::ClientEvent::Conversations`].
+    Blocked,
     /// Creates a group. Ends with [`crate::ClientEvent::GroupCreated`].
     CreateGroup(NewGroup),
     /// Changes a group. Ends with [`crate::ClientEvent::GroupChanged`].

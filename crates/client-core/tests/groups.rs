@@ -261,3 +261,24 @@ fn new_group_with_too_many_members_is_refused_locally() {
     world.settle();
     created(&world, alice, largest);
 }
+
+#[test]
+fn block_declines_the_open_invitations_of_that_user_on_every_page_of_the_list() {
+    let mut world = World::new(Versions::ALL);
+    let [bob, carol, xena] = ["bob", "carol", "xena"].map(|name| world.add(name, "laptop"));
+    world.server.page_items = 2;
+    world.settle();
+    let mut create = |at: usize, policy: Policy| {
+        let made = ask(&mut world, at, tea(&["bob"], policy));
+        world.settle();
+        created(&world, at, made)
+    };
+    let declined = [(); 5].map(|()| create(xena, Policy::default()));
+    let kept = [create(carol, Policy::default()), create(xena, Policy::ADMINS_ADD)];
+    let block = iris_types::request::BlockUser { user: user("xena"), on: true };
+    let blocking = ask(&mut world, bob, Request::BlockUser(block));
+    world.settle();
+    assert_eq!(answer(&world, bob, blocking), ClientEvent::Done { query: blocking });
+    let has_left = |group| group_events(&world, bob, group).iter().any(|line| line.contains("bob left"));
+    assert_eq!((declined.map(has_left), kept.map(has_left)), ([true; 5], [false; 2]));
+}

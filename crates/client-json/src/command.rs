@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 60] = [
+pub const NAMES: [&str; 61] = [
     "send",
     "history",
     "conversations",
@@ -32,6 +32,7 @@ pub const NAMES: [&str; 60] = [
     "roster",
     "block",
     "unblock",
+    "blocked",
     "presence",
     "settings",
     "devices",

@@ -242,6 +242,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let User { user: name_of } = read(fields)?;
             Ok(ask(Request::BlockUser(BlockUser { user: user("user", &name_of)?, on: name == "block" })))
         }
+        "blocked" => read(fields).map(|Nothing {}| ask(Query::Blocked)),
         "losses" => read(fields).map(|Nothing {}| Command::Losses),
         "send_again" | "discard_lost" => {
             let number = MessageNumber(read::<OneLost>(fields)?.outbox_number);

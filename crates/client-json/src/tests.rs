@@ -73,6 +73,7 @@ fn every_command_is_read() {
             json!({"history": {"group": hex, "limit": 5, "after": 0}}),
             history(group.into(), HistoryFrom::After(Seq(0))),
         ),
+        (json!({"blocked": {}}), Command::Ask(Query::Blocked)),
         (json!({"conversations": {}}), Command::Ask(Query::Conversations(ConversationsQuery::default()))),
         (
             json!({"conversations": {"limit": 5, "after": hex}}),

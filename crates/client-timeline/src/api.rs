@@ -66,7 +66,7 @@ pub enum TimelineNotice {
         query: QueryNumber,
         batch: SearchBatch,
     },
-    /// The conversations with at least one message, the one with the latest item first.
+    /// The conversations with a message or a block, the one with the latest item first.
     Chats {
         query: QueryNumber,
         chats: Vec<ChatSummary>,

@@ -117,7 +117,7 @@ impl Transaction<'_> {
             let mut view = View::new(self, conversation);
             let last = self.side(&view, Position::MAX, 1, true).0.pop().map(|line| view.complete(self, line));
             let Chat { with, title, standing, flags, read, unread, newest, .. } = chat;
-            if newest > 0 || last.is_some() {
+            if newest > 0 || last.is_some() || flags.has(iris_types::Flags::BLOCKED) {
                 let last_seq = Seq(newest);
                 let summary =
                     ChatSummary { conversation, with, title, standing, flags, last_seq, read, unread, last };

@@ -111,7 +111,14 @@ impl Client {
         self.ask(Request::SetFlags(SetFlags { target: target.into(), mask, values })).await
     }
 
-    /// Blocks a user (`on`), or unblocks the user. The other user is not notified. Answered by [`Event::Done`].
+    /// Lists the direct conversations with the users whom this one has blocked. Those without a message have the `last_seq`
+    /// 0. Answered by [`Event::Conversations`].
+    pub async fn blocked(&self) -> Result<QueryNumber, ClientError> {
+        self.start_query(iris_client_core::Query::Blocked).await
+    }
+
+    /// Blocks a user (`on`) and declines that user's invitations, or unblocks the user. The other user is not notified, but
+    /// can notice. Answered by [`Event::Done`].
     pub async fn block_user(&self, user: &UserId, on: bool) -> Result<QueryNumber, ClientError> {
         self.ask(Request::BlockUser(BlockUser { user: user.clone(), on })).await
     }

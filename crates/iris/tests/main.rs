@@ -70,5 +70,6 @@ mod tokens;
 mod traces;
 mod transfers;
 mod two_terminals;
+mod unwanted;
 mod upgrade;
 mod web;

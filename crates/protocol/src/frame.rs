@@ -17,6 +17,7 @@ use crate::entry::Entry;
 use crate::hello::{ClientHello, ServerHello};
 use crate::hooks::ListHooks;
 use crate::keys::user_keys::ReadSharedValues;
+use crate::list_blocked::ListBlocked;
 use crate::load::Load;
 use crate::payload::Payload;
 use crate::ping::{Ping, Pong};
@@ -80,6 +81,7 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
         }
         Request::Acknowledge { up_to } => acknowledge::encode(*up_to, out),
         Request::ReadHistory(read) => put(opcode::READ_HISTORY, id, read, out),
+        Request::ListBlocked(list) => put(opcode::LIST_BLOCKED, id, &ListBlocked(*list), out),
         Request::ListConversations(list) => put(opcode::LIST_CONVERSATIONS, id, list, out),
         Request::ListDevices => put(opcode::LIST_DEVICES, id, &(), out),
         Request::RenameDevice(rename) => put(opcode::RENAME_DEVICE, id, rename, out),
@@ -173,6 +175,7 @@ fn decode_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, Request), De
             send_message::decode(payload).map(|(id, send)| (id, Request::SendMessage(send)))
         }
         opcode::READ_HISTORY => read(payload, Request::ReadHistory),
+        opcode::LIST_BLOCKED => read(payload, |ListBlocked(list)| Request::ListBlocked(list)),
         opcode::LIST_CONVERSATIONS => read(payload, Request::ListConversations),
         opcode::LIST_DEVICES => read(payload, |()| Request::ListDevices),
         opcode::RENAME_DEVICE => read(payload, Request::RenameDevice),

@@ -28,6 +28,7 @@ mod framing;
 pub mod hello;
 pub mod hooks;
 pub mod keys;
+mod list_blocked;
 pub mod list_conversations;
 pub mod list_devices;
 pub mod load;

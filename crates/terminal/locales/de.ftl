@@ -216,6 +216,9 @@ blocked = { $on ->
     [true] Du nimmst von dieser Person keine Nachrichten mehr an.
    *[false] Du nimmst ihre Nachrichten wieder an.
   }
+blocked-title = Blockierte Personen
+blocked-folded = verborgen: du hast diese Person blockiert
+nobody-blocked = Du hast niemanden blockiert.
 archived-shown = { $on ->
     [true] Mit den archivierten Chats.
    *[false] Ohne die archivierten Chats.
@@ -292,7 +295,8 @@ command-mentions = ob Erwähnungen trotz Stummschaltung melden
 command-pin = oben anheften
 command-archive = archivieren
 command-archived = archivierte Chats zeigen oder verbergen
-command-block = diese Person blockieren; niemand erfährt es
+command-block = diese Person blockieren; sie kann es bemerken
+command-blocked = die Personen, die du blockiert hast
 command-group = eine Gruppe erstellen und Personen einladen
 command-members = Mitglieder und Beschreibung dieser Gruppe
 command-invite = jemanden in diese Gruppe einladen

@@ -207,6 +207,9 @@ blocked = { $on ->
     [true] You take no more messages of them.
    *[false] You take their messages again.
   }
+blocked-title = Blocked people
+blocked-folded = hidden: you blocked the sender
+nobody-blocked = You have blocked nobody.
 archived-shown = { $on ->
     [true] With what is put away.
    *[false] Without it.
@@ -283,7 +286,8 @@ command-mentions = whether mentions get through the mute
 command-pin = keep it on top
 command-archive = put it away
 command-archived = show what is put away, or hide it again
-command-block = take no more messages of this person; nobody is told
+command-block = take no more messages or invitations of this person, who can notice that
+command-blocked = the people whom you have blocked
 command-group = make a group and invite people
 command-members = who is in this group, and what it is about
 command-invite = invite somebody to this group

@@ -104,7 +104,7 @@ catalogue! {
     403 NotAllowed "not_allowed" final,
     /// The user whom the request names is not a member of the group, or not invited.
     404 UnknownMember "unknown_member" final,
-    /// The recipient has blocked the sender.
+    /// The recipient, or a user who is to be added or invited to a group, has blocked the sender.
     405 NotAccepted "not_accepted" final,
     /// The user has no such conversation, or the conversation has no such message.
     406 UnknownConversation "unknown_conversation" final,

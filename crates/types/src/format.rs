@@ -45,6 +45,10 @@ impl Format {
     pub const GATEWAYS: Self = Self(2);
     /// Groups have webhooks, which post notices.
     pub const HOOKS: Self = Self(2);
+    /// A block also keeps the blocked user from putting the blocker into a group, and its row has the blocked user's name.
+    pub const GROUP_BLOCKS: Self = Self(3);
+    /// Authors take back their messages where they may not write.
+    pub const TAKE_BACK: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -82,6 +82,8 @@ pub enum Bug {
     OwnMessagesCountedAsUnread,
     /// Planted bug: the fact that a user has blocked another is not stored, so a restart loses it.
     BlockNotStored,
+    /// Planted bug: a blocked user can put the blocker into a group.
+    BlockIgnoredInGroups,
     /// Planted bug: the server does not renew the watches of users' presence, so they end after a limited time.
     LeaseNotRenewed,
     /// Planted bug: a group whose messages wait for a later chunk is resumed only the first time.

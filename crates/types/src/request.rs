@@ -94,6 +94,8 @@ pub enum Request {
     },
     ReadHistory(ReadHistory),
     ListConversations(ListConversations),
+    /// Lists the direct conversations whose other member the user has blocked, also those without a message.
+    ListBlocked(ListConversations),
     /// Requests the list of the user's devices.
     ListDevices,
     RenameDevice(RenameDevice),
@@ -144,6 +146,7 @@ impl Request {
             Self::Acknowledge { .. } => "acknowledge",
             Self::ReadHistory(_) => "read_history",
             Self::ListConversations(_) => "list_conversations",
+            Self::ListBlocked(_) => "list_blocked",
             Self::ListDevices => "list_devices",
             Self::RenameDevice(_) => "rename_device",
             Self::RevokeDevice(_) => "revoke_device",
@@ -187,6 +190,7 @@ impl Request {
             Self::ReadInbox { .. }
             | Self::Acknowledge { .. }
             | Self::ListConversations(_)
+            | Self::ListBlocked(_)
             | Self::ListDevices
             | Self::RenameDevice(_)
             | Self::RevokeDevice(_)
@@ -214,7 +218,7 @@ impl Request {
             Self::ReadInbox { .. } => (AnswerKind::InboxPage, Page, Read),
             Self::Acknowledge { .. } => (AnswerKind::None, Small, Write),
             Self::ReadHistory(_) => (AnswerKind::HistoryPage, Page, Read),
-            Self::ListConversations(_) => (AnswerKind::Conversations, Page, Read),
+            Self::ListConversations(_) | Self::ListBlocked(_) => (AnswerKind::Conversations, Page, Read),
             Self::ListDevices => (AnswerKind::Devices, Small, Read),
             Self::ChangeGroup(_) => (AnswerKind::SentOrDone, Small, Write),
             Self::ReadGroup { .. } => (AnswerKind::Group, Small, Read),
@@ -254,6 +258,7 @@ impl Request {
             | Self::Acknowledge { .. }
             | Self::ReadHistory(_)
             | Self::ListConversations(_)
+            | Self::ListBlocked(_)
             | Self::ListDevices
             | Self::RenameDevice(_)
             | Self::RevokeDevice(_)

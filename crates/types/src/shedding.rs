@@ -44,6 +44,7 @@ impl Class {
             Request::ReadReceipts(_) => Self::Receipts,
             Request::ReadHistory(_)
             | Request::ListConversations(_)
+            | Request::ListBlocked(_)
             | Request::ReadSettings
             | Request::OpenFile(_)
             | Request::ListHooks { .. } => Self::Reads,

@@ -107,6 +107,9 @@ fn decide_planned(
         .and_then(plan)
         .and_then(|plan| check_users(&lookups).map(|()| plan));
     let plan = match planned {
+        Ok(Some(_)) if !lookups.blockers.is_empty() => {
+            return Decision::Refused { code: ErrorCode::NotAccepted, after };
+        }
         Ok(Some(plan)) => plan,
         Ok(None) => return Decision::Nothing { after },
         Err(code) => return Decision::Refused { code, after },

@@ -39,7 +39,9 @@ pub fn decide(
         // The group exists, but the id of the request that created it is no longer stored.
         if is_new { Ok(()) } else { Err(ErrorCode::IdTooOld) }
     });
-    let mut others: Vec<&UserId> = create.members.iter().filter(|user| *user != creator).collect();
+    // A refusal would let one user's block keep all the others out of the group.
+    let is_wanted = |user: &&UserId| *user != creator && !lookups.blockers.contains(user);
+    let mut others: Vec<&UserId> = create.members.iter().filter(is_wanted).collect();
     others.sort_unstable();
     others.dedup();
     let checked = checked

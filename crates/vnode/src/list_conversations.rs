@@ -6,8 +6,8 @@ use bytes::Bytes;
 use iris_server_limits::LIST_ITEMS_MAX;
 use iris_types::request::{ConversationPage, ListConversations};
 use iris_types::{
-    BodyKind, ConversationId, ConversationSummary, ConversationTitle, ErrorCode, Flags, Preview, Seq, Target,
-    UserId,
+    BodyKind, ConversationId, ConversationSummary, ConversationTitle, ErrorCode, Flags, MembershipStatus,
+    Preview, Seq, Target, Timestamp, UserId,
 };
 
 use crate::UserConversation;
@@ -26,6 +26,17 @@ const ROWS_PER_ITEM: usize = 2; // layout
 pub struct ConversationPageBuilder {
     limit: usize,
     items: Vec<Item>,
+    selection: Selection,
+}
+
+/// The conversations that a page has.
+#[derive(Debug)]
+enum Selection {
+    WithMessages,
+    /// Those with a block. `unchecked` is the last one with a message, until the row of its flags is read.
+    Blocked {
+        unchecked: Option<Box<Item>>,
+    },
 }
 
 /// A page of the conversation list that may still lack previews. Some rows only refer to their last message, which has
@@ -53,7 +64,13 @@ impl ConversationPageBuilder {
     #[must_use]
     pub fn new(request: &ListConversations) -> Self {
         let limit = usize::from(request.limit).clamp(1, LIST_ITEMS_MAX);
-        Self { limit, items: Vec::new() }
+        Self { limit, items: Vec::new(), selection: Selection::WithMessages }
+    }
+
+    /// Returns a builder that collects the conversations with a block, also those without a message.
+    #[must_use]
+    pub fn of_blocks(request: &ListConversations) -> Self {
+        Self { selection: Selection::Blocked { unchecked: None }, ..Self::new(request) }
     }
 
     /// Returns the number of rows to read next. They cover one conversation more than the page holds, to find out if
@@ -78,7 +95,7 @@ impl ConversationPageBuilder {
         }
         let Some(last) = last.filter(|_| is_cut && self.items.len() <= self.limit) else { return Ok(None) };
         let (_, _, part) = rows::split_list_key(&last).ok_or(ErrorCode::DataCorrupt)?;
-        if part == ListRowKind::LastMessage {
+        if part == ListRowKind::LastMessage && matches!(self.selection, Selection::WithMessages) {
             // The second row of this conversation comes next. Both are read again.
             self.items.pop();
             return Ok(Some(last));
@@ -95,20 +112,44 @@ impl ConversationPageBuilder {
 
     fn take_row(&mut self, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         let (_, conversation, part) = rows::split_list_key(key).ok_or(Malformed("conversation list key"))?;
-        match part {
-            ListRowKind::LastMessage => {
-                let row = ConversationListRow::decode(value)?;
-                self.items.push(Item { conversation, row, state: None });
+        match (part, &mut self.selection) {
+            (ListRowKind::LastMessage, selection) => {
+                let item = Item { conversation, row: ConversationListRow::decode(value)?, state: None };
+                match selection {
+                    Selection::WithMessages => self.items.push(item),
+                    Selection::Blocked { unchecked } => *unchecked = Some(Box::new(item)),
+                }
             }
-            ListRowKind::UserConversation => {
+            (ListRowKind::UserConversation, Selection::WithMessages) => {
                 let state = UserConversation::decode(value)?;
                 // Flags of a conversation without a message are shown with its first message.
                 if let Some(item) = self.items.last_mut().filter(|item| item.conversation == conversation) {
                     item.state = Some(state);
                 }
             }
+            (ListRowKind::UserConversation, Selection::Blocked { unchecked }) => {
+                let state = UserConversation::decode(value)?;
+                let listed = unchecked.take().filter(|item| item.conversation == conversation);
+                let row =
+                    listed.map(|item| item.row).or_else(|| state.blocked_user().map(row_without_message));
+                if let Some(row) = row.filter(|_| state.flags.has(Flags::BLOCKED)) {
+                    self.items.push(Item { conversation, row, state: Some(state) });
+                }
+            }
         }
         Ok(())
+    }
+}
+
+/// Returns the row under which a direct conversation with `other` is listed before its first message.
+fn row_without_message(other: &UserId) -> ConversationListRow {
+    let preview =
+        Preview { from: other.clone(), sent_at: Timestamp(0), kind: BodyKind::TEXT, text: Bytes::new() };
+    ConversationListRow {
+        with: ConversationTitle::User(other.clone()),
+        standing: MembershipStatus::Member,
+        last: Seq::ZERO,
+        message: LastMessage::Preview(preview),
     }
 }
 

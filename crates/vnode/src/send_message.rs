@@ -4,7 +4,7 @@
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{SendMessage, Sent};
-use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp};
+use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp, UserId};
 
 use crate::ChunkNumber;
 use crate::attributes::{check_attributes, is_retry_of, stamp};
@@ -37,6 +37,8 @@ pub struct DedupLookup {
     pub is_device_revoked: bool,
     /// `true` if the recipient, or a user whom the request adds to a group, does not exist or is suspended.
     pub has_unknown_user: bool,
+    /// The users whom the request adds or invites to a group, and who have blocked its sender.
+    pub blockers: Vec<UserId>,
     /// `true` if the server refuses every message that is not encrypted.
     pub requires_encryption: bool,
     /// The existing messages among those that the request removes.

@@ -6,15 +6,16 @@
 //! Layout, integers as varints ([`crate::codec`]): read marker, messages written, number of older own messages, the
 //! last of these, flags 1, number of ranges of own messages after the read marker, then the ranges, ascending. Each
 //! range: distance of its first message from the end of the range before (or from the read marker), number of messages
-//! that follow the first. Tagged field 1: seq of the last quiet message.
+//! that follow the first. Tagged field 1: seq of the last quiet message. Tagged field 2: name of the blocked user.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::OWN_RANGES_MAX;
-use iris_types::{Flags, Seq};
+use iris_types::{Flags, Seq, UserId};
 
-use crate::codec::{Malformed, Reader, put_tagged, put_varint};
+use crate::codec::{Malformed, Reader, put_name, put_tagged, put_varint};
 
 const LAST_QUIET_TAG: u64 = 1;
+const BLOCKED_TAG: u64 = 2;
 
 /// State of a conversation for one member: the read marker, the flags, and the member's own messages, which are left
 /// out of the unread count.
@@ -35,6 +36,8 @@ pub struct UserConversation {
     pub flags: Flags,
     /// Seq of the last quiet message, 0 if there is none. The conversation list has only the last other message.
     last_quiet: Seq,
+    /// The other member of a direct conversation, while blocked. Without a message, no other row of the list has that name.
+    blocked: Option<Box<UserId>>,
 }
 
 impl UserConversation {
@@ -64,6 +67,20 @@ impl UserConversation {
         self.messages_written = self.messages_written.saturating_add(is_own.into());
         self.last_quiet = self.last_quiet.max(seq);
         self.leave_out(seq);
+    }
+
+    /// Records that the member blocks `other`, or no longer does. Returns `true` if that changes the state. The name is kept
+    /// only if the format of the data `has_names`.
+    pub fn set_block(&mut self, other: &UserId, on: bool, has_names: bool) -> bool {
+        let flags = self.flags.changed(Flags::BLOCKED, if on { Flags::BLOCKED } else { Flags::default() });
+        self.blocked = (on && has_names).then(|| Box::new(other.clone()));
+        std::mem::replace(&mut self.flags, flags) != flags
+    }
+
+    /// Returns the user whom the member blocks. `None` if there is no block, or if an earlier format has stored it.
+    #[must_use]
+    pub fn blocked_user(&self) -> Option<&UserId> {
+        self.blocked.as_deref().filter(|_| self.flags.has(Flags::BLOCKED))
     }
 
     /// Returns the seq of the conversation's newest message if `listed` is that of its row in the conversation list.
@@ -171,6 +188,11 @@ impl UserConversation {
             put_varint(&mut field, self.last_quiet.0);
             put_tagged(bytes, LAST_QUIET_TAG, &field);
         }
+        if let Some(blocked) = &self.blocked {
+            let mut field = Vec::new();
+            put_name(&mut field, blocked.as_bytes());
+            put_tagged(bytes, BLOCKED_TAG, &field);
+        }
     }
 
     /// Decodes a member's state of a conversation from its row in the table ConversationLists.
@@ -199,9 +221,22 @@ impl UserConversation {
             last_quiet = field.seq()?;
             field.end()?;
         }
+        let mut blocked = None;
+        if let Some(mut field) = tagged.take(BLOCKED_TAG)? {
+            blocked = Some(Box::new(field.user()?));
+            field.end()?;
+        }
         tagged.end()?;
-        let conversation =
-            Self { read, messages_written, own_ranges, older_own, older_own_last, flags, last_quiet };
+        let conversation = Self {
+            read,
+            messages_written,
+            own_ranges,
+            older_own,
+            older_own_last,
+            flags,
+            last_quiet,
+            blocked,
+        };
         if conversation.is_sound() { Ok(conversation) } else { Err(Malformed(layout)) }
     }
 }

@@ -57,7 +57,7 @@ pub(crate) fn refuse_user_command(
         }
         // The message is refused in the way of its kind, for the same reason.
         UserCommand::PassOn { message, .. } => take_for_user(cx, message),
-        UserCommand::CheckRecipient { reply_to } | UserCommand::Locate { reply_to } => {
+        UserCommand::CheckRecipient { reply_to, .. } | UserCommand::Locate { reply_to } => {
             answer_relayed(
                 cx,
                 reply_to,
@@ -67,6 +67,8 @@ pub(crate) fn refuse_user_command(
         // No caller waits for these: watches are renewed, unanswered queries are refused after a while, and permits are
         // requested again.
         UserCommand::AskPresence(_) | UserCommand::ShowPresence(_) | UserCommand::Permits { .. } => {}
+        // A notification is not worth waiting for, and none may come from a user who is blocked.
+        UserCommand::Notify(_) => {}
     }
 }
 

@@ -53,6 +53,7 @@ impl RequestIdentity {
             UserCommand::AskPresence(_)
             | UserCommand::ShowPresence(_)
             | UserCommand::Permits { .. }
+            | UserCommand::Notify(_)
             | UserCommand::Locate { .. }
             | UserCommand::PassOn { .. }
             | UserCommand::CheckRecipient { .. } => {

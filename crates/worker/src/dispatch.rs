@@ -18,6 +18,7 @@ use crate::commands::{Caller, UserCommand, Waiter};
 use crate::context::Context;
 use crate::defects::Decision;
 use crate::delivery::arrivals::apply_ready_forwards;
+use crate::delivery::notifications::report_unless_blocked;
 use crate::delivery::parked::deliver_parked;
 use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::{Ephemeral, ReplyTo};
@@ -53,6 +54,7 @@ use crate::requests::directory::directory_read;
 use crate::requests::hooks::{change_hook, list_hooks};
 use crate::requests::keys::key_request;
 use crate::requests::leave_groups::run_group_command;
+use crate::requests::list_blocked::list_blocked;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::list_devices::list_devices;
 use crate::requests::mark_read::mark_read;
@@ -210,11 +212,15 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         Ephemeral::Typing { user, target, on } => typing_in(vnodes, cx, &user, &target, on),
         // If the vnode has left, the sender asks the next owner.
         Ephemeral::CheckRecipient { user, .. }
+        | Ephemeral::CheckNewMember { user, .. }
         | Ephemeral::LocateUser { user, .. }
         | Ephemeral::ForUser { user, .. }
             if !vnodes.accepts(cx.config.vnodes.of_user(&user)) => {}
         Ephemeral::CheckRecipient { reply_to, user } => {
-            user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to });
+            user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to, by: None });
+        }
+        Ephemeral::CheckNewMember { reply_to, user, by } => {
+            user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to, by: Some(by) });
         }
         Ephemeral::LocateUser { reply_to, user } => {
             user_command(vnodes, cx, &user, UserCommand::Locate { reply_to })
@@ -312,7 +318,8 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
         UserCommand::AskPresence(request) => ask_presence(vnodes, cx, slot, request),
         UserCommand::ShowPresence(watch) => show_presence(vnodes, cx, slot, watch),
         UserCommand::Permits { reply_to } => grant_permits(vnodes, cx, slot, reply_to),
-        UserCommand::CheckRecipient { reply_to } => answer_check(vnodes, cx, slot, reply_to),
+        UserCommand::CheckRecipient { reply_to, by } => answer_check(vnodes, cx, slot, reply_to, by),
+        UserCommand::Notify(arrival) => report_unless_blocked(vnodes, cx, slot, arrival),
         UserCommand::Locate { reply_to } => answer_location(vnodes, cx, slot, reply_to),
         UserCommand::PassOn { message, .. } => take_for_user(cx, message),
     }
@@ -334,6 +341,7 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         Request::ReadInbox { after, check } => read_inbox(vnodes, cx, slot, caller, after, check),
         Request::Acknowledge { up_to } => acknowledge(vnodes, cx, slot, &caller, up_to),
         Request::ListConversations(list) => list_conversations(vnodes, cx, caller, &list),
+        Request::ListBlocked(list) => list_blocked(vnodes, cx, caller, &list),
         Request::ListDevices => list_devices(vnodes, cx, slot, &caller),
         Request::RenameDevice(rename) => rename_device(vnodes, cx, slot, &caller, &rename),
         Request::RevokeDevice(revoke) => revoke_device(vnodes, cx, slot, &caller, &revoke),

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, Attached, ConnectionId, RequestId};
-use iris_types::{ErrorCode, Offset, UserId};
+use iris_types::{ConversationTitle, ErrorCode, Offset, UserId};
 use iris_vnode::deliver::NewEntry;
 
 use crate::answers::{answer_admin, send_answer};
+use crate::commands::UserCommand;
 use crate::context::Context;
 use crate::delivery::streams::forward_committed;
+use crate::dispatch::user_command;
 use crate::log::copies::await_copies;
 use crate::memory::eviction::count_sessions;
 use crate::memory::refs::UserRef;
@@ -34,7 +36,12 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
             register(vnodes, cx, &user, session, cursor);
         }
         Effect::Push { slot, entry, except } => push_to_connections(vnodes, cx, slot, &entry, except),
-        Effect::Arrival(arrival) => cx.push_output(Output::Arrival(arrival)),
+        Effect::Arrival(arrival) if matches!(arrival.with, ConversationTitle::User(_)) => {
+            cx.push_output(Output::Arrival(arrival))
+        }
+        Effect::Arrival(arrival) => {
+            user_command(vnodes, cx, &arrival.user.clone(), UserCommand::Notify(arrival))
+        }
         Effect::ReevaluatePresence { slot, about } => reevaluate_presence(vnodes, cx, slot, about.as_ref()),
         Effect::Revoke { user, except } => close_revoked(vnodes, cx, &user, except),
         Effect::Revoked(revocation) => cx.push_output(Output::Revoked(*revocation)),

@@ -60,6 +60,8 @@ pub enum Ephemeral {
     /// Asks a user's vnode if the user exists and is not suspended. The answer is [`Self::AdminAnswer`] if so, and
     /// otherwise a [`Self::ReceiptsAnswer`] with a refusal, as for every relayed request.
     CheckRecipient { reply_to: ReplyTo, user: UserId },
+    /// Asks the same as [`Self::CheckRecipient`], and also if the user has blocked `by`, who wants the user in a group.
+    CheckNewMember { reply_to: ReplyTo, user: UserId, by: UserId },
     /// Passes a typing notice to the users `to`, who are members of the conversation and all belong to the receiving
     /// worker.
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },

@@ -30,7 +30,9 @@ pub(crate) fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
             Task::DeliverParked(needed) => deliver_parked(vnodes, cx, &needed),
             Task::Wake(slot, waiter) => wake(vnodes, cx, slot, waiter),
             Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
-            Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
+            Task::RecipientChecked { command, place, result } => {
+                recipient_checked(vnodes, cx, command, place, result)
+            }
             Task::QueuedRefused(stream, code) => refused_undecided(vnodes, cx, stream, code),
             Task::Located { command, user, answer } => location_answered(vnodes, cx, command, user, answer),
             Task::ResumeMoves => {

@@ -113,8 +113,8 @@ pub(crate) enum Task {
     /// Tells work that waited for the rows `needed` that they cannot be read. Requests are refused with `code`, and
     /// forwards may continue without the rows.
     Refuse { waiter: Waiter, code: ErrorCode, needed: NeededRows },
-    /// Gives a queued command, named by its conversation and number, the answer of a recipient's vnode.
-    RecipientChecked { command: (ConversationKey, u64), result: Result<(), Refusal> },
+    /// Gives a queued command, named by its conversation and number, the answer about its recipient at `place`.
+    RecipientChecked { command: (ConversationKey, u64), place: usize, result: Result<(), Refusal> },
     /// Handles the refusal of the queued message at the front of a stream, which its conversation has not decided.
     QueuedRefused(TwinStream, ErrorCode),
     /// Gives a queued command the answer about the home of `user`, or about that of its group if that is `None`.

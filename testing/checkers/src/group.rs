@@ -48,6 +48,8 @@ pub(crate) struct GroupCreation {
     pub(crate) message: Option<Message>,
     pub(crate) policy: u8,
     pub(crate) founders: Vec<User>,
+    /// Users whom the request names, but whom the server has left out. Only a block explains that.
+    pub(crate) left_out: Vec<User>,
 }
 
 /// A message of the group that a device has seen.

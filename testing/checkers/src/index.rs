@@ -212,6 +212,7 @@ impl<'h> Index<'h> {
 
     fn take_groups(&mut self) {
         let mut founded = BTreeMap::new();
+        let mut stored: BTreeMap<Conversation, BTreeSet<User>> = BTreeMap::new();
         for record in &self.recording.records {
             match record.fact {
                 Fact::GroupCreation { message, group, policy } => {
@@ -227,10 +228,19 @@ impl<'h> Index<'h> {
                     let group = self.groups.get_mut(&conversation);
                     group.into_iter().for_each(|group| group.last_durable = group.last_durable.max(seq));
                 }
+                Fact::Observed(Observation::Founded { group, user }) => {
+                    stored.entry(group).or_default().insert(user);
+                }
                 _ => {}
             }
         }
         let mut groups = std::mem::take(&mut self.groups);
+        for (conversation, group) in &mut groups {
+            // A recorder that cannot see the server's log leaves the request as it is.
+            let Some(stored) = stored.get(conversation) else { continue };
+            let creation = &mut group.creation;
+            creation.left_out = creation.founders.extract_if(.., |user| !stored.contains(user)).collect();
+        }
         for (record, _, _, seen) in self.sightings() {
             // The conversation is a direct one, so it has no group.
             let Some(group) = groups.get_mut(&seen.conversation) else { continue };

@@ -415,6 +415,8 @@ pub enum Observation {
     Counted { attempted: u64, acked: u64, refused: u64, indeterminate: u64 },
     /// A message was sent as a quiet one: it does not count as unread, and a group sends no receipt for it.
     QuietMessage { message: Message },
+    /// The server has stored that this user is in the group, or invited to it, since its creation.
+    Founded { group: Conversation, user: User },
 }
 
 /// Number of stored objects of one kind, and what has become of them.

@@ -84,7 +84,7 @@ invariants! {
     FinalReceipts "I33",
     /// At the end of a test run, unread counts, read markers and flags are right.
     Unread "I34",
-    /// Messages from a blocked user are refused.
+    /// Direct messages from a blocked user are refused, and that user puts the blocker into no group.
     Blocking "I35",
     /// When nothing happens any more, each device knows the presence of the users whom it watches.
     Presence "I36",

@@ -48,6 +48,7 @@ pub const BUGS: &[Bug] = &[
     Bug::ReceiptMarkerDropped,
     Bug::OwnMessagesCountedAsUnread,
     Bug::BlockNotStored,
+    Bug::BlockIgnoredInGroups,
     Bug::LeaseNotRenewed,
     Bug::BurstResumedOnce,
     Bug::ClientAcksBeforeStore,

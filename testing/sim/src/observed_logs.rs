@@ -9,7 +9,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use iris_checkers::Observation;
 use iris_server_limits::RESERVE_DELETION_BYTES_MAX;
 use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
-use iris_types::{CellId, ChunkId, LogId, Position};
+use iris_types::{CellId, ChunkId, LogId, Position, Seq};
+use iris_vnode::group::Member;
 use iris_vnode::{ChunkReader, Event};
 
 use crate::recorder::Recorder;
@@ -94,6 +95,13 @@ impl ObservedChunk {
             unreachable!("a worker wrote the chunk")
         };
         while let Ok(Some((vnode, epoch, event))) = events.next_event() {
+            if let Event::Member { group, user, member } = &event
+                && Member::decode(member.clone()).is_ok_and(|member| member.since == Seq(1))
+            {
+                let group = recorder.conversation(*group);
+                let user = recorder.user(user);
+                recorder.observe(Observation::Founded { group, user });
+            }
             let Event::Message(event) = event else { continue };
             let conversation = recorder.conversation(event.conversation);
             let message = recorder.message(event.authorship.user(), event.id);

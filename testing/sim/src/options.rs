@@ -213,7 +213,7 @@ impl Options {
             slow_read_ms_max: [0, 0, 600][random.usize(..3)],
             revoke_device_every_ms: often(&mut random, 3, 700..=4_000),
             social_per_cent: [0, 20, 40, 40, 60][random.usize(..5)],
-            blocks: random.u8(..3) == 0,
+            blocks: random.u8(..3) < 2,
             settings: random.u8(..3) == 0,
             move_every_ms: often(&mut random, 2, 300..=3_000),
             message_reads_max: [2, 1_000, 1_000][random.usize(..3)],

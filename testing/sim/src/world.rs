@@ -56,6 +56,8 @@ pub(crate) struct World {
     pub(crate) kinds: [u64; Event::KINDS],
     /// All groups that were created.
     pub(crate) groups: Vec<ConversationId>,
+    /// Blocks that a device has shown, and that the blocked user has yet to try: the blocker by the blocked user.
+    pub(crate) untried_blocks: std::collections::BTreeMap<iris_types::UserId, iris_types::UserId>,
     /// Recipient and body of each message, so that it can be sent again at the end.
     pub(crate) sent: BTreeMap<Message, (Target, Body)>,
     pub(crate) encryption: Scenario,
@@ -203,6 +205,7 @@ impl World {
             events: 0,
             kinds: [0; Event::KINDS],
             groups: Vec::new(),
+            untried_blocks: Default::default(),
             sent: BTreeMap::new(),
             encryption: Scenario::default(),
             defect: None,

@@ -83,7 +83,9 @@ async function sync(iris: Iris, conversation: string, arrived: Set<string>): Pro
   iris.onNotice('notice', (notice) => void (iris.state.leads && arrived.add(notice.conversation)));
   await new Promise<void>((resolve) => iris.on('state', ({ status }) => (status === 'live' ? resolve() : undefined)));
   // The server's answer proves that the connection of a page that leads still works.
-  const chat = (await iris.conversations()).find((one) => one.conversation === conversation);
+  // Listing the blocks brings this device's chats up to date with them.
+  const [conversations] = await Promise.all([iris.conversations(), iris.blocked()]);
+  const chat = conversations.find((one) => one.conversation === conversation);
   if (!chat) return false;
   const waits = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read;
   const timeline = iris.timeline(chat, { limit: ITEMS });
@@ -95,8 +97,10 @@ async function sync(iris: Iris, conversation: string, arrived: Set<string>): Pro
 }
 
 async function noticesOf(iris: Iris, arrived: ReadonlySet<string>, announced: string): Promise<Notice[]> {
-  const chats = (await iris.chats()).filter(({ conversation }) => arrived.has(conversation));
-  const news = (await Promise.all(chats.map((chat) => newestOf(iris, chat, chat.conversation === announced)))).flat();
+  const all = await iris.chats();
+  const blocked = new Set(all.flatMap((chat) => (chat.blocked && 'with' in chat ? chat.with : [])));
+  const chats = all.filter(({ conversation }) => arrived.has(conversation));
+  const news = (await Promise.all(chats.map((chat) => newestOf(iris, chat, blocked, chat.conversation === announced)))).flat();
   const names = await namesOf(iris.user, news.flatMap(({ item }) => [item.from, ...mentionsOf(item)]));
   const nameOf = (user: string): string => names.get(user) ?? user;
   return news.map(({ chat, item, timer }): Notice => {
@@ -119,9 +123,9 @@ async function noticesOf(iris: Iris, arrived: ReadonlySet<string>, announced: st
  * Returns the newest unread item of a chat that the user wants to hear of, if there is one. For the chat that the server has
  * announced something has to be shown, so there a deleted message is the last resort.
  */
-async function newestOf(iris: Iris, chat: ChatSummary, isAnnounced: boolean): Promise<(Told & { chat: ChatSummary })[]> {
+async function newestOf(iris: Iris, chat: ChatSummary, blocked: ReadonlySet<string>, isAnnounced: boolean): Promise<(Told & { chat: ChatSummary })[]> {
   const { items, timer } = await iris.items(chat, { limit: ITEMS });
-  const unread = items.filter(({ seq = 0, from }) => seq > chat.read && from !== iris.user);
+  const unread = items.filter(({ seq = 0, from }) => seq > chat.read && from !== iris.user && !blocked.has(from));
   const news = unread.findLast((one) => !['deleted', 'removed', 'lost'].includes(one.type) && isHeard(chat, one, iris.user));
   const item = news ?? unread.findLast(({ type }) => isAnnounced && type === 'deleted');
   return item ? [{ chat, item, timer }] : [];

@@ -51,6 +51,7 @@ export interface CommandFields {
   roster: { group: string; limit?: number | undefined; after?: string | undefined };
   block: { user: string };
   unblock: { user: string };
+  blocked: Record<string, never>;
   presence: { users: Array<string>; group?: string | undefined; watch?: boolean | undefined };
   settings: { read_receipts?: boolean | undefined; last_seen?: 'everybody' | 'contacts' | 'nobody' | undefined; typing?: boolean | undefined };
   devices: Record<string, never>;

@@ -366,7 +366,13 @@ export class Iris {
     await this.#tab.call('say', { command: 'typing', fields: { ...withTarget(target), on } });
   }
 
-  /** Refuses direct messages of a user. The user is not told. */
+  /** Returns the users whom this one has blocked. Their messages in common groups still arrive. */
+  async blocked(): Promise<string[]> {
+    const { items } = await this.#commands.ask('conversations', 'blocked', {});
+    return items.flatMap((item) => ('with' in item ? item.with : []));
+  }
+
+  /** Refuses a user's direct messages, invitations and additions to groups, and declines the open invitations. The user can notice. */
   async block(user: string): Promise<void> {
     await this.#commands.ask('done', 'block', { user });
   }

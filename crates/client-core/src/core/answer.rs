@@ -92,6 +92,7 @@ impl ClientCore {
         match event {
             ConnectionEvent::Ready { attached, capabilities, limits, .. } => {
                 self.has_attributes = capabilities.contains(Capabilities::ATTRIBUTES);
+                self.has_format_3 = capabilities.contains(Capabilities::FORMAT_3);
                 self.logged_in(attached, limits.requests_in_flight_max, now)
             }
             ConnectionEvent::LoginRefused { refusal, server_time } => {

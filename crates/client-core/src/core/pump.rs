@@ -49,7 +49,7 @@ impl ClientCore {
         }
         let Some(connection) = self.link.ready() else { return }; // The queries wait for the next login.
         let id = || new_message_id(&self.clock, &mut self.random, now);
-        for (number, query) in self.queries.due(now.monotonic, id) {
+        for (number, query) in self.queries.due(now.monotonic, self.has_format_3, id) {
             let request = self.requests.start(RequestPurpose::Query(number), now.monotonic);
             if connection.request(request, &query).is_err() {
                 // The query is too long for a frame. [`crate::Query`] was checked when it was accepted, so this happens

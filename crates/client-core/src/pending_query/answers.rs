@@ -2,7 +2,7 @@
 
 use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::request::Answer;
-use iris_types::{ErrorCode, ReceiptPage, UserId};
+use iris_types::{ErrorCode, Flags, ReceiptPage, UserId};
 
 use super::{IdempotentChange, PendingQueries, PendingQuery, QueryKind, SendLookupResult, State};
 use crate::history::search_page;
@@ -69,12 +69,14 @@ impl PendingQuery {
             (QueryKind::Lookup { send, before }, Answer::HistoryPage(page)) => {
                 search_page(send, before, &page, user).map_or(AnswerStep::Next, AnswerStep::LookedUp)
             }
-            (QueryKind::Conversations { limit, items, .. }, Answer::Conversations(page)) => {
+            (QueryKind::Conversations { limit, items, only_blocked, .. }, Answer::Conversations(page)) => {
                 let more = page.more && !page.items.is_empty();
                 let Some(more) = extend(items, page.items, *limit, more) else {
                     return AnswerStep::Next; // The list needs another page.
                 };
-                let items = std::mem::take(items);
+                let mut items = std::mem::take(items);
+                // An older server has given the whole list.
+                items.retain(|item| !*only_blocked || item.flags.has(Flags::BLOCKED));
                 let next = items.last().map(|item| item.conversation).filter(|_| more);
                 last(ClientEvent::Conversations { query, items, next })
             }
@@ -98,6 +100,13 @@ impl PendingQuery {
                 let receipts =
                     ReceiptPage { recipients: std::mem::take(&mut page.recipients), more, ..*page };
                 last(ClientEvent::Receipts { query, target: target.clone(), seq: *seq, receipts })
+            }
+            (QueryKind::Block(blocking), answer) => {
+                if blocking.answered(&answer) {
+                    last(ClientEvent::Done { query })
+                } else {
+                    AnswerStep::Next
+                }
             }
             (QueryKind::Plain(_), Answer::Devices(items)) => last(ClientEvent::Devices { query, items }),
             (QueryKind::Plain(_), Answer::Done) => last(ClientEvent::Done { query }),

@@ -5,7 +5,7 @@ use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request};
 use iris_types::{ChangeGroup, ConversationId, CreateGroup, MessageId, ReceiptPage};
 
-use super::{IdempotentChange, QueryKind};
+use super::{Blocking, IdempotentChange, QueryKind};
 use crate::history_read::HistoryRead;
 use crate::{HookQuery, NewGroup, Query};
 
@@ -15,8 +15,14 @@ impl QueryKind {
         let all = |limit: Option<std::num::NonZeroU64>| limit.map_or(u64::MAX, std::num::NonZeroU64::get);
         Some(match query {
             Query::History(query) => Self::History(Box::new(HistoryRead::new(query))),
-            Query::Conversations(query) => {
-                Self::Conversations { after: query.after, limit: all(query.limit), items: Vec::new() }
+            Query::Conversations(query) => Self::Conversations {
+                after: query.after,
+                limit: all(query.limit),
+                items: Vec::new(),
+                only_blocked: false,
+            },
+            Query::Blocked => {
+                Self::Conversations { after: None, limit: u64::MAX, items: Vec::new(), only_blocked: true }
             }
             Query::Roster(query) => Self::Roster {
                 group: query.group,
@@ -35,18 +41,28 @@ impl QueryKind {
             Query::ChangeGroup { group, change } => {
                 Self::IdempotentChange { id: None, change: IdempotentChange::Change(group, change) }
             }
+            Query::Request(Request::BlockUser(block)) if block.on => Self::Block(Blocking::new(block.user)),
             Query::Request(request) => Self::Plain(request),
             Query::Encryption(_) => return None,
         })
     }
 
-    pub(super) fn request(&mut self, new_message_id: &mut impl FnMut() -> MessageId) -> Request {
+    pub(super) fn request(
+        &mut self,
+        has_format_3: bool,
+        new_message_id: &mut impl FnMut() -> MessageId,
+    ) -> Request {
         match self {
             Self::History(read) => Request::ReadHistory(read.request()),
-            Self::Conversations { after, limit, items } => {
+            Self::Conversations { after, limit, items, only_blocked } => {
                 let after = items.last().map(|item| item.conversation).or(*after);
                 let limit = page_limit(*limit, items.len());
-                Request::ListConversations(ListConversations { after, limit })
+                let page = ListConversations { after, limit };
+                if *only_blocked && has_format_3 {
+                    Request::ListBlocked(page)
+                } else {
+                    Request::ListConversations(page)
+                }
             }
             Self::Roster { group, after, limit, items } => {
                 let after = items.last().map(|item| item.user.clone()).or_else(|| after.clone());
@@ -59,6 +75,7 @@ impl QueryKind {
                 Request::ReadReceipts(ReadReceipts { target: target.clone(), seq: *seq, after, limit })
             }
             Self::Plain(request) => request.clone(),
+            Self::Block(blocking) => blocking.request(new_message_id),
             Self::IdempotentChange { id, change } => {
                 let id = *id.get_or_insert_with(new_message_id);
                 match change {

@@ -31,6 +31,13 @@ impl Server {
         roster.and_then(|roster| roster.get(user)).is_some_and(|(role, _)| role.is_some())
     }
 
+    pub(crate) fn is_invited(&self, group: ConversationId, user: &UserId) -> bool {
+        self.groups
+            .get(&group)
+            .and_then(|group| group.roster.get(user))
+            .is_some_and(|(role, _)| role.is_none())
+    }
+
     /// Returns `true` if the user was never removed from the group.
     pub(crate) fn has_always_had(&self, group: ConversationId, user: &UserId) -> bool {
         let removal = Change::Removed(user.clone()).to_body();

@@ -372,7 +372,8 @@ impl Server {
         let direct = direct.map(|(id, [one, other])| {
             (*id, ConversationTitle::User(if one == user { other } else { one }.clone()))
         });
-        let groups = self.groups.iter().filter(|(id, _)| self.is_member(**id, user));
+        let groups =
+            self.groups.iter().filter(|(id, _)| self.is_member(**id, user) || self.is_invited(**id, user));
         let groups = groups.map(|(id, group)| (*id, ConversationTitle::Group(group.title.clone())));
         let all: BTreeMap<_, _> = direct.chain(groups).collect();
         let behind = all.into_iter().filter(|(id, _)| list.after.is_none_or(|after| *id > after));
@@ -394,7 +395,11 @@ impl Server {
         ConversationSummary {
             conversation,
             with,
-            standing: MembershipStatus::Member,
+            standing: if self.is_invited(conversation, user) {
+                MembershipStatus::Invited
+            } else {
+                MembershipStatus::Member
+            },
             last_seq: last.map(|entry| entry.seq).unwrap_or_default(),
             read: state.read,
             unread: state.unread,

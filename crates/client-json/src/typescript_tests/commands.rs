@@ -116,8 +116,8 @@ fn fields_of(command: &str) -> Object {
         "contact_compared" => Object::of::<encryption::Compared>(),
         "strict" => Object::of::<encryption::Strict>(),
         "conversation_encryption" | "fetch_history" => Object::of::<Conversation>(),
-        "devices" | "losses" | "encryption" | "device_keys" | "approval_request" | "identity_reset"
-        | "chats" | "quit" => Object::default(),
+        "devices" | "blocked" | "losses" | "encryption" | "device_keys" | "approval_request"
+        | "identity_reset" | "chats" | "quit" => Object::default(),
         _ if WITH_PLACE.contains(&command) => {
             let mut fields = Object::of::<Conversation>();
             fields.fields.extend(read_by_field(command).fields);

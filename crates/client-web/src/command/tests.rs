@@ -11,7 +11,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 54] = [
+const EACH: [&str; 55] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -33,6 +33,7 @@ const EACH: [&str; 54] = [
     r#"{"roster":{"group":"G","limit":10,"after":"bob"}}"#,
     r#"{"block":{"user":"bob"}}"#,
     r#"{"unblock":{"user":"bob"}}"#,
+    r#"{"blocked":{}}"#,
     r#"{"presence":{"users":["bob"],"watch":true}}"#,
     r#"{"settings":{"last_seen":"nobody"}}"#,
     r#"{"devices":{}}"#,

@@ -43,6 +43,7 @@ pub const CREATE_FILE: u8 = 0x30;
 pub const OPEN_FILE: u8 = 0x31;
 pub const CHANGE_HOOK: u8 = 0x32;
 pub const LIST_HOOKS: u8 = 0x33;
+pub const LIST_BLOCKED: u8 = 0x34;
 
 pub const SERVER_HELLO: u8 = 0x81;
 pub const READY: u8 = 0x82;

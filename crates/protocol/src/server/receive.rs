@@ -132,6 +132,10 @@ impl FrameHandler<'_> {
                 connection.forget_presences();
                 self.submit(connection, id, request);
             }
+            // The core may still be of a release that does not know the request.
+            Request::ListBlocked(_) if !connection.config.capabilities.contains(Capabilities::FORMAT_3) => {
+                refuse(connection, id, ErrorCode::UnknownOpcode);
+            }
             request => self.submit(connection, id, request),
         }
     }

@@ -145,7 +145,7 @@ impl Core {
             Request::ReadInbox { after, .. } => (Some(self.page(after)), Vec::new()),
             Request::Acknowledge { up_to } => (self.acknowledge(up_to), Vec::new()),
             Request::ReadHistory(read) => (Some(self.history_page(&read)), Vec::new()),
-            Request::ListConversations(_) => {
+            Request::ListConversations(_) | Request::ListBlocked(_) => {
                 let items = self.history.last().map(|last| self.summary(last)).into_iter().collect();
                 (Some(Answer::Conversations(ConversationPage { items, more: false })), Vec::new())
             }

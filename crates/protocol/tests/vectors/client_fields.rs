@@ -67,8 +67,8 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
             };
             ("ReadHistory", json!({"with": target_to_json(with), "from": from, "seq": seq, "limit": limit}))
         }
-        Request::ListConversations(list) => (
-            "ListConversations",
+        Request::ListConversations(list) | Request::ListBlocked(list) => (
+            if matches!(request, Request::ListBlocked(_)) { "ListBlocked" } else { "ListConversations" },
             json!({"after": list.after.map(|after| hex(&after.0)), "limit": list.limit}),
         ),
         Request::ListDevices => ("ListDevices", json!({})),
@@ -194,6 +194,7 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
                 limit: fields.u16("limit"),
             })
         }
+        "ListBlocked" => Request::ListBlocked(ListConversations { after: None, limit: fields.u16("limit") }),
         "ListConversations" => {
             let after = (!fields.0["after"].is_null()).then(|| ConversationId(fields.array("after")));
             Request::ListConversations(ListConversations { after, limit: fields.u16("limit") })

@@ -34,6 +34,8 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
     let is_last =
         |sample: &Request| matches!(sample.properties().answer, AnswerKind::FileTicket | AnswerKind::Hooks);
     let last = Request::samples().into_iter().filter(is_last);
+    let blocked = iris_types::request::ListConversations { after: None, limit: 100 };
+    let last = last.chain([Request::ListBlocked(blocked)]);
     (70..).zip(keys.chain(last)).map(|(id, asked)| request(id, asked))
 }
 

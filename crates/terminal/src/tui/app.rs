@@ -3,6 +3,7 @@
 
 mod acting;
 mod answers;
+mod blocks;
 mod encryption;
 mod hooks;
 mod keys;
@@ -267,6 +268,9 @@ impl App {
                     thread.read = thread.read.max(state.read);
                     thread.unread = state.unread;
                     thread.flags = state.flags;
+                } else if state.flags.has(Flags::BLOCKED) {
+                    // Only that list names a user who was blocked before the first message.
+                    self.ask(Query::Blocked, Purpose::Quiet);
                 }
             }
             ClientEvent::SettingsChanged { settings, .. } => self.settings = settings,
@@ -292,6 +296,7 @@ impl App {
     fn synced(&mut self) {
         self.link = Link::Connected;
         self.ask(Query::Conversations(iris_client::ConversationsQuery::default()), Purpose::List);
+        self.ask(Query::Blocked, Purpose::Quiet);
         self.ask(Request::ReadSettings, Purpose::Quiet);
         if let Some(id) = self.open {
             self.ask_about(id);
@@ -316,6 +321,7 @@ impl App {
         let id = message.conversation;
         let target = message.with.target(id);
         let is_open = self.open == Some(id);
+        let is_blocked = self.has_blocked(&message.from);
         let thread = self.threads.entry(id).or_insert_with(|| Thread::new(target));
         thread.name_after(&message.with);
         thread.follow(message, &self.me);
@@ -326,7 +332,8 @@ impl App {
             if message.seq > thread.read {
                 thread.unread += 1;
             }
-            let is_mention = Details::of(&message.body, message.sent_at).mentions.contains(&self.me);
+            let is_mention =
+                !is_blocked && Details::of(&message.body, message.sent_at).mentions.contains(&self.me);
             if is_mention {
                 thread.mention = message.seq;
             }
@@ -334,7 +341,7 @@ impl App {
             let is_muted = thread.flags.has(Flags::MUTED) && !gets_through;
             let is_seen = is_open && self.has_focus;
             let is_news = message.body.kind() != BodyKind::CHANGE || message.body.is_notice();
-            if !is_seen && is_news && !is_muted {
+            if !is_seen && is_news && !is_muted && !is_blocked {
                 self.effects.push(Effect::Bell);
             }
         }

@@ -12,7 +12,7 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 47] = [
+const COMMANDS: [(&str, &str); 48] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -38,8 +38,9 @@ const COMMANDS: [(&str, &str); 47] = [
     ("archive", ""),
     ("unarchive", ""),
     ("archived", ""),
-    ("block", ""),
-    ("unblock", ""),
+    ("block", "[USER]"),
+    ("unblock", "[USER]"),
+    ("blocked", ""),
     ("group", "TITLE: USER USER ..."),
     ("members", ""),
     ("invite", "USER"),
@@ -115,7 +116,12 @@ pub(super) enum SlashCommand {
         on: bool,
     },
     Archived,
-    Block(bool),
+    /// Blocks or unblocks this user, or else the other member of the open conversation.
+    Block {
+        user: Option<UserId>,
+        on: bool,
+    },
+    Blocked,
     NewGroup(NewGroup),
     Members,
     Change(GroupChange),
@@ -134,7 +140,7 @@ impl SlashCommand {
     /// Returns all user names in the command, so that wrong letter case can be corrected in them.
     pub(super) fn users_mut(&mut self) -> Vec<&mut UserId> {
         match self {
-            Self::To(user) => vec![user],
+            Self::To(user) | Self::Block { user: Some(user), .. } => vec![user],
             Self::NewGroup(group) => group.members.iter_mut().collect(),
             Self::Change(
                 GroupChange::Invite(user)
@@ -183,7 +189,11 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "pin" | "unpin" => Ok(SlashCommand::Flag { mask: Flags::PINNED, on: name == "pin" }),
         "archive" | "unarchive" => Ok(SlashCommand::Flag { mask: Flags::ARCHIVED, on: name == "archive" }),
         "archived" => Ok(SlashCommand::Archived),
-        "block" | "unblock" => Ok(SlashCommand::Block(name == "block")),
+        "block" | "unblock" => {
+            let user = (!rest.is_empty()).then(|| user(rest)).transpose()?;
+            Ok(SlashCommand::Block { user, on: name == "block" })
+        }
+        "blocked" => Ok(SlashCommand::Blocked),
         "group" => new_group(rest).map(SlashCommand::NewGroup),
         "members" => Ok(SlashCommand::Members),
         "webhook" => hook_command(rest).map(SlashCommand::Hooks),
@@ -352,7 +362,8 @@ mod tests {
     fn every_command_is_read_or_says_what_it_takes() {
         for (name, takes) in COMMANDS.iter() {
             let bare = parse(name);
-            let may_be_bare = takes.is_empty() || matches!(*name, "describe" | "policy" | "save" | "webhook");
+            let may_be_bare =
+                takes.is_empty() || takes.starts_with('[') || matches!(*name, "describe" | "policy");
             assert_eq!(bare.is_ok(), may_be_bare, "{name}: {bare:?}");
         }
         let bob = || UserId::new("bob").unwrap();

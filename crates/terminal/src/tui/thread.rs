@@ -25,6 +25,8 @@ pub(super) struct Thread {
     pub(super) unread: u64,
     pub(super) last_at: Timestamp,
     pub(super) preview: String,
+    /// Author of the item that `preview` shows.
+    pub(super) preview_from: Option<UserId>,
     /// Seq of the last message that mentions the user, among those that have arrived since the start.
     pub(super) mention: Seq,
     /// `None` until the client has told it.
@@ -106,6 +108,7 @@ impl Thread {
             unread: 0,
             last_at: Timestamp(0),
             preview: String::new(),
+            preview_from: None,
             mention: Seq::default(),
             protection: None,
             key_changes: Vec::new(),
@@ -170,6 +173,7 @@ impl Thread {
 
     /// Shows the newest item of the timeline in the list.
     pub(super) fn set_preview(&mut self, last: Option<&Item>, me: &UserId) {
+        self.preview_from = last.map(|item| item.from.clone());
         self.preview = last.map(|item| sentence(item, me, true)).unwrap_or_default();
         if let Some(item) = last.filter(|item| item.kind != ItemKind::Lost) {
             self.last_at = item.sent_at;

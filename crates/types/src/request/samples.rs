@@ -38,6 +38,7 @@ impl Request {
             Self::Acknowledge { up_to: Offset(5) },
             Self::ReadHistory(ReadHistory { with: target.clone(), from: HistoryFrom::Before(seq), limit }),
             Self::ListConversations(ListConversations { after: Some(group), limit }),
+            Self::ListBlocked(ListConversations { after: Some(group), limit }),
             Self::ListDevices,
             Self::RenameDevice(RenameDevice {
                 device: device.clone(),

@@ -42,6 +42,14 @@ fn info_with_hooks() -> GroupInfo {
     }
 }
 
+fn block_events() -> Vec<Event> {
+    let mut state = UserConversation::default();
+    state.set_block(&user("b"), true, true);
+    assert_eq!(UserConversation::decode(state.encode()).as_ref(), Ok(&state));
+    let conversation = iris_types::ConversationId::direct(&user("a"), &user("b"));
+    vec![Event::UserConversation { user: user("a"), conversation, row: state.encode() }]
+}
+
 pub(crate) fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
@@ -67,6 +75,7 @@ fn stored_layouts_are_unchanged() {
             "restored_",
             vec![Event::Purge { row: rows::PurgeRow::Restored { batches: 300 }, is_done: false }],
         ),
+        (Format::GROUP_BLOCKS, "blocks_", block_events()),
         (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
         (iris_vnode::account::UNLOCK_ONLY, "unlock_only_", crate::accounts::tokens::sample_events()),
         (Format::FILES, "files_", file_events()),

@@ -27,6 +27,7 @@ use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
 use crate::files::state::{Collection, FileCommand};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
+use crate::output::Arrival;
 use crate::regions::cells::state::TwinStream;
 
 /// A user's request for the presence of the user `watched`. The asking user's vnode checks the request, and then passes
@@ -116,10 +117,13 @@ pub(crate) enum UserCommand {
     Permits {
         reply_to: WorkerIndex,
     },
-    /// Tells the vnode of a conversation if this user exists and is not suspended.
+    /// Tells the vnode of a conversation if this user exists and is not suspended, and has not blocked the user `by`.
     CheckRecipient {
         reply_to: ReplyTo,
+        by: Option<UserId>,
     },
+    /// Reports a committed message of a group for a notification, unless this user has blocked its author.
+    Notify(Box<Arrival>),
     /// Tells the vnode of a conversation where this user is at home.
     Locate {
         reply_to: ReplyTo,
@@ -172,13 +176,15 @@ pub(crate) struct Location {
     pub(crate) has_failed: bool,
 }
 
-/// Progress of the questions if the recipients of a command exist and are not suspended.
-#[derive(Clone, Copy, Debug, Default)]
+/// Progress of the questions if the recipients of a command exist and are not suspended, and accept its author.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct RecipientCheck {
     /// Number of the command's recipients, in their order, that were asked.
     asked: usize,
     unanswered: usize,
     refusal: Option<ErrorCode>,
+    /// The new members of a group who have blocked the command's author.
+    blockers: Vec<UserId>,
     /// `true` if the rows of a recipient are damaged, so that nothing is known of that user.
     has_unreadable: bool,
     /// Number of the first command that arrived after the question was sent. The answer may be too old for it.

@@ -1,4 +1,6 @@
 //! Asks the vnodes of a command's recipients if they exist and are not suspended. [`iris_vnode::recipients`] has the rules.
+//! The new members of a group are also asked if they have blocked the command's author. Their own vnodes answer that, too, from
+//! the flag that their devices show.
 //!
 //! The command waits at the head of its queue, so the order of messages is kept. Each question is a relay, which is
 //! repeated if it is lost or its vnode moves.
@@ -10,14 +12,18 @@
 use std::collections::VecDeque;
 
 use iris_server_limits::RECIPIENT_CHECKS_MAX;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, RequestId};
-use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
+use iris_types::{ChangeGroup, ConversationId, ErrorCode, Format, GroupChange, Refusal, UserId};
 use iris_vnode::{Author, Conversation, Side, recipients};
 
 use crate::answers::{after_commit, answer_caller, prove_ownership};
-use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand, RecipientCheck};
+use crate::commands::{
+    Caller, ConversationCommand, LookupResult, QueuedCommand, RecipientCheck, UserCommand,
+};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::loading::user_conversations::{find_block, wait_with};
 use crate::log::commit::commit;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
@@ -48,17 +54,13 @@ fn users_to_check<'a>(
         (ConversationCommand::Send(_) | ConversationCommand::PutKeyEvent(_), Author::Side(side)) => {
             recipients::to_check(conversation, *side, refuses_unknown).map_or(&[], std::slice::from_ref)
         }
-        _ if !refuses_unknown => &[],
-        (ConversationCommand::Create(create), _) => &create.members,
+        _ if !refuses_unknown && cx.format < Format::GROUP_BLOCKS => &[],
+        (command @ ConversationCommand::Create(_), _) => command.new_members(),
         // A stranger's request is refused anyway, and must not make the group's messages wait.
-        (
-            ConversationCommand::Change(ChangeGroup {
-                change: GroupChange::Add(user) | GroupChange::Invite(user),
-                ..
-            }),
-            Author::Member(author),
-        ) if conversation.group().is_some_and(|group| group.role(author).is_some()) => {
-            std::slice::from_ref(user)
+        (command @ ConversationCommand::Change(_), Author::Member(author))
+            if conversation.group().is_some_and(|group| group.role(author).is_some()) =>
+        {
+            command.new_members()
         }
         _ => &[],
     }
@@ -79,12 +81,23 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     check.is_unused_copy = false;
     let users = users_to_check(cx, loaded, front);
     if check.unanswered == 0 && check.refusal.is_none() {
-        for user in users.iter().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
+        let asks_block = matches!(front.author, Author::Member(_)) && cx.format >= Format::GROUP_BLOCKS;
+        for (place, user) in users.iter().enumerate().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
             check.first_later_command = cx.loading.next_pending;
-            relay_to_user(cx, Origin::Command { conversation, number: front.number }, user, |reply_to| {
-                Ephemeral::CheckRecipient { reply_to, user: user.clone() }
-            });
+            relay_to_user(
+                cx,
+                Origin::Command { conversation, number: front.number, place },
+                user,
+                |reply_to| {
+                    let user = user.clone();
+                    if asks_block {
+                        Ephemeral::CheckNewMember { reply_to, user, by: front.caller.user.clone() }
+                    } else {
+                        Ephemeral::CheckRecipient { reply_to, user }
+                    }
+                },
+            );
         }
     }
     let (refusal, unanswered, is_confirmed) = (check.refusal, check.unanswered, !check.has_unreadable);
@@ -103,22 +116,38 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     }
 }
 
-/// Answers the question of a conversation's vnode about the user in `slot`.
-pub(crate) fn answer_check(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, reply_to: ReplyTo) {
-    let Some((_, state)) = vnodes.loaded_user(slot) else {
+/// Answers the question of a conversation's vnode about the user in `slot`. `by` is the user who wants this one in a group.
+pub(crate) fn answer_check(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    reply_to: ReplyTo,
+    by: Option<UserId>,
+) {
+    let Some((user, state)) = vnodes.users.get(slot).and_then(|user| Some((user, user.state.as_ref()?)))
+    else {
         return cx.defect("a check of a recipient who is not loaded");
     };
-    let (answer, after) = if recipients::is_reachable(state) {
-        // This answer removes the mark of a suspension, which a new owner of the vnode may have decided. A full disk would
+    let is_reachable = recipients::is_reachable(state);
+    let mut seen = state.devices_last_change;
+    let mut refusal = (!is_reachable).then_some(ErrorCode::UnknownUser);
+    if let Some(pair) = by.as_ref().map(|by| ConversationId::direct(&user.user, by)) {
+        let Some(block) = find_block(vnodes, cx, slot, pair) else {
+            return wait_with(vnodes, cx, slot, pair, UserCommand::CheckRecipient { reply_to, by });
+        };
+        seen = seen.max(block.last_change);
+        if block.is_on && !is_planted(Bug::BlockIgnoredInGroups) {
+            refusal = Some(ErrorCode::NotAccepted);
+        }
+    }
+    let (answer, after) = if let Some(code) = refusal {
+        // The refusal is final, so it must not come from a worker that has lost the vnode without noticing.
+        (Answer::Refused { refusal: code.into(), server_time: cx.clocks.now }, prove_ownership(cx))
+    } else {
+        // This answer overrules a suspension or a block, which a new owner of the vnode may have decided. A full disk would
         // commit no proof.
         let needs_proof = cx.lifecycle.is_member && !cx.admission.is_disk_full;
-        (Answer::Done, if needs_proof { prove_ownership(cx) } else { state.devices_last_change })
-    } else {
-        // The refusal is final, so it must not come from a worker that has lost the vnode without noticing.
-        (
-            Answer::Refused { refusal: ErrorCode::UnknownUser.into(), server_time: cx.clocks.now },
-            prove_ownership(cx),
-        )
+        (Answer::Done, if needs_proof { prove_ownership(cx) } else { seen })
     };
     after_commit(cx, after, Effect::Answer { session: reply_to.stand_in(), id: RequestId(0), answer });
 }
@@ -128,29 +157,34 @@ pub(crate) fn recipient_checked(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     (conversation, number): (ConversationKey, u64),
+    place: usize,
     result: Result<(), Refusal>,
 ) {
     let slot = vnodes.conversation_index.get(&conversation).copied();
     let front = slot.and_then(|slot| vnodes.conversations.get_mut(slot)?.queue.front_mut());
-    let check = front.filter(|front| front.number == number).and_then(|front| front.recipients.as_mut());
     // The command was refused, or its vnode was released.
-    let (Some(slot), Some(check)) = (slot, check) else { return };
+    let (Some(slot), Some(front)) = (slot, front.filter(|front| front.number == number)) else { return };
+    let new_member = front.command.new_members().get(place);
+    let Some(check) = front.recipients.as_mut() else { return }; // The command has asked nobody.
     check.unanswered = check.unanswered.saturating_sub(1);
     match result.map_err(|refusal| refusal.code) {
         Ok(()) => {}
+        Err(ErrorCode::NotAccepted) => check.blockers.extend(new_member.cloned()),
+        // Such a server has asked only for the sake of blocks.
+        Err(ErrorCode::UnknownUser) if new_member.is_some() && !cx.config.limits.refuses_unknown_users => {}
         // The message is accepted, and parked until the rows of its recipient can be read.
         Err(ErrorCode::DataCorrupt) => check.has_unreadable = true,
         Err(code) => check.refusal = Some(code),
     }
-    let check = **check;
+    let check = RecipientCheck { blockers: Vec::new(), ..**check };
     if let Some(state) = vnodes.conversations.get_mut(slot) {
-        share_answer(&mut state.queue, check);
+        share_answer(&mut state.queue, &check);
     }
     cx.tasks.push_back(Task::RunCommands(slot));
 }
 
 /// Copies the answered `check` of a queue's first command to the other commands for which it is valid.
-fn share_answer(queue: &mut VecDeque<QueuedCommand>, check: RecipientCheck) {
+fn share_answer(queue: &mut VecDeque<QueuedCommand>, check: &RecipientCheck) {
     let mut commands = queue.iter_mut().take_while(|command| command.number < check.first_later_command);
     // The commands of a group ask about different users, so they share only a time-out, after which clients retry.
     let is_valid = |first: &&mut QueuedCommand| {
@@ -158,11 +192,29 @@ fn share_answer(queue: &mut VecDeque<QueuedCommand>, check: RecipientCheck) {
     };
     let Some(first) = commands.next().filter(is_valid) else { return }; // Each command asks for itself.
     for command in commands.filter(|command| command.author == first.author) {
-        command.recipients = Some(Box::new(RecipientCheck { is_unused_copy: true, ..check }));
+        command.recipients = Some(Box::new(RecipientCheck { is_unused_copy: true, ..check.clone() }));
+    }
+}
+
+impl ConversationCommand {
+    /// Returns the users whom the command puts into a group, as members or as invited ones.
+    fn new_members(&self) -> &[UserId] {
+        match self {
+            Self::Create(create) => &create.members,
+            Self::Change(ChangeGroup {
+                change: GroupChange::Add(user) | GroupChange::Invite(user), ..
+            }) => std::slice::from_ref(user),
+            _ => &[],
+        }
     }
 }
 
 impl QueuedCommand {
+    /// Returns the new members of a group who have blocked the author of this command.
+    pub(super) fn blockers(&self) -> Vec<UserId> {
+        self.recipients.as_ref().map_or_else(Vec::new, |check| check.blockers.clone())
+    }
+
     /// Returns the check of recipients on which the decision of this command depends, if there is one.
     pub(super) fn recipient_check(&self) -> Option<&RecipientCheck> {
         self.recipients.as_deref().filter(|check| !check.is_unused_copy)

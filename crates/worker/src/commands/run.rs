@@ -163,8 +163,9 @@ fn run_conversation_command(
     cx: &mut Context,
     slot: ConversationRef,
     pending: QueuedCommand,
-    lookups: DedupLookup,
+    mut lookups: DedupLookup,
 ) {
+    lookups.blockers = pending.blockers();
     let QueuedCommand { caller, author, command, .. } = pending;
     match command {
         ConversationCommand::Send(send) => decide_send(vnodes, cx, slot, &caller, &author, &send, lookups),
@@ -299,6 +300,7 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 dedup_horizon,
                 is_device_revoked,
                 has_unknown_user,
+                blockers: Vec::new(),
                 targets,
                 is_deleted: false,
                 retention_days: cutoff(cx).retention_days,

@@ -4,14 +4,18 @@
 //! devices ([`crate::requests::notifications`]).
 
 use iris_types::hook::NOTICE_AUTHOR;
-use iris_types::{BodyKind, Offset, Seq};
+use iris_types::{BodyKind, ConversationId, Offset, Seq};
 use iris_vnode::account::is_silenced;
 use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
 
 use crate::answers::after_commit;
+use crate::commands::UserCommand;
 use crate::context::Context;
+use crate::loading::user_conversations::{Block, find_block, wait_with};
+use crate::memory::refs::UserRef;
 use crate::memory::users::CachedUser;
-use crate::output::Arrival;
+use crate::memory::vnodes::Vnodes;
+use crate::output::{Arrival, Output};
 use crate::tasks::Effect;
 
 /// Reports a message that `chunk` appends to the user's inbox at `offset`, if a device may have to be told of it.
@@ -38,6 +42,22 @@ pub(crate) fn note_arrival(
             is_user_connected: !user.sessions.is_empty(),
         };
         after_commit(cx, chunk, Effect::Arrival(Box::new(arrival)));
+    }
+}
+
+/// Reports a message of a group to the driver, unless the user in `slot` has blocked its author. This cannot wait until the
+/// notification is due, because a later message then stands for the earlier ones, whoever has written them.
+pub(crate) fn report_unless_blocked(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    arrival: Box<Arrival>,
+) {
+    let pair = ConversationId::direct(&arrival.user, &arrival.from);
+    match find_block(vnodes, cx, slot, pair) {
+        None => wait_with(vnodes, cx, slot, pair, UserCommand::Notify(arrival)),
+        Some(Block { is_on: true, .. }) => {}
+        Some(_) => cx.push_output(Output::Arrival(arrival)),
     }
 }
 

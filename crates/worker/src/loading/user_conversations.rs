@@ -4,7 +4,7 @@
 use iris_server_limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_tables::{Limit, Table, TableError};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
+use iris_types::{ConversationId, ErrorCode, Flags, MembershipStatus, Seq};
 use iris_vnode::events::BorrowedUserConversation;
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, UserConversation, rows};
@@ -67,6 +67,27 @@ pub(crate) fn ensure_user_conversation(
     conversation: ConversationId,
 ) -> bool {
     missing_user_conversation(vnodes, cx, slot, &[conversation]).is_none()
+}
+
+/// State of a user's block of another user.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Block {
+    pub(crate) is_on: bool,
+    /// The chunk after whose commit this state may be told.
+    pub(crate) last_change: ChunkNumber,
+}
+
+/// Returns the block by the user in `slot` in the direct conversation `pair`. Starts to read it, and returns `None`, if it
+/// is not in memory.
+pub(crate) fn find_block(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    pair: ConversationId,
+) -> Option<Block> {
+    ensure_user_conversation(vnodes, cx, slot, pair);
+    let known = vnodes.users.get(slot)?.conversations.get(&pair)?;
+    Some(Block { is_on: known.state.flags.has(Flags::BLOCKED), last_change: known.last_change })
 }
 
 /// Starts to read those of the `wanted` user conversations that are not in memory, and returns the first of them, which

@@ -44,6 +44,7 @@ const LOCATED: u8 = 36;
 const MEMBER_LEFT: u8 = 37;
 const MEMBER_FOUND: u8 = 38;
 const CHOSEN: u8 = 39;
+const CHECK_NEW_MEMBER: u8 = 40;
 
 /// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
@@ -104,6 +105,9 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
         Ephemeral::Request { asker, request } => (REQUEST, put!(into, asker, request)),
         Ephemeral::Answer { number, answer } => (ANSWER, put!(into, number, answer)),
         Ephemeral::CheckRecipient { reply_to, user } => (CHECK_RECIPIENT, put!(into, reply_to, user)),
+        Ephemeral::CheckNewMember { reply_to, user, by } => {
+            (CHECK_NEW_MEMBER, put!(into, reply_to, user, by))
+        }
         Ephemeral::ForUser { user, hops, message } => (FOR_USER, put!(into, user, hops, message)),
         Ephemeral::LocateUser { reply_to, user } => (LOCATE_USER, put!(into, reply_to, user)),
         Ephemeral::LocateGroup { reply_to, group } => (LOCATE_GROUP, put!(into, reply_to, group)),
@@ -143,6 +147,9 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
         REQUEST => Ephemeral::Request { asker: get(from)?, request: get(from)? },
         ANSWER => Ephemeral::Answer { number: get(from)?, answer: get(from)? },
         CHECK_RECIPIENT => Ephemeral::CheckRecipient { reply_to: get(from)?, user: get(from)? },
+        CHECK_NEW_MEMBER => {
+            Ephemeral::CheckNewMember { reply_to: get(from)?, user: get(from)?, by: get(from)? }
+        }
         FOR_USER => Ephemeral::ForUser { user: get(from)?, hops: get(from)?, message: get(from)? },
         LOCATE_USER => Ephemeral::LocateUser { reply_to: get(from)?, user: get(from)? },
         LOCATE_GROUP => Ephemeral::LocateGroup { reply_to: get(from)?, group: get(from)? },

@@ -115,8 +115,12 @@ fn cancel_copies(cx: &mut Context, refused: &Relay) {
 pub(crate) fn admin_answered(cx: &mut Context, number: u64, answer: AdminAnswer) {
     match cx.relays.waiting.remove(&number).map(|relay| relay.origin) {
         Some(Origin::Admin(id)) => answer_admin(cx, id, answer),
-        Some(Origin::Command { conversation, number }) => {
-            cx.tasks.push_back(Task::RecipientChecked { command: (conversation, number), result: Ok(()) });
+        Some(Origin::Command { conversation, number, place }) => {
+            cx.tasks.push_back(Task::RecipientChecked {
+                command: (conversation, number),
+                place,
+                result: Ok(()),
+            });
         }
         Some(origin) => refuse_relay(cx, origin, ErrorCode::Unavailable.into()),
         None => {} // The command was sent twice, or refused because it took too long.
@@ -149,9 +153,12 @@ pub(crate) fn refuse_relay(cx: &mut Context, origin: Origin, refusal: Refusal) {
         }
         Origin::Admin(id) => answer_admin(cx, id, AdminAnswer::Refused(refusal)),
         Origin::Nobody => {}
-        Origin::Command { conversation, number } => {
-            cx.tasks
-                .push_back(Task::RecipientChecked { command: (conversation, number), result: Err(refusal) });
+        Origin::Command { conversation, number, place } => {
+            cx.tasks.push_back(Task::RecipientChecked {
+                command: (conversation, number),
+                place,
+                result: Err(refusal),
+            });
         }
     }
 }

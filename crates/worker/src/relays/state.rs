@@ -67,10 +67,11 @@ pub(crate) enum Origin {
     Admin(AdminId),
     /// The worker itself, which does not need the answer.
     Nobody,
-    /// The queued command with `number`, which waits for the check of a recipient.
+    /// The queued command with `number`, which waits for the check of the recipient at this `place` among its recipients.
     Command {
         conversation: ConversationKey,
         number: u64,
+        place: usize,
     },
     /// The queued command with `number`, which waits to learn a home.
     Location {

@@ -3,7 +3,7 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, BlockUser};
-use iris_types::{ConversationId, ErrorCode, Flags, Target, UserId};
+use iris_types::{ConversationId, ErrorCode, Format, Target, UserId};
 use iris_vnode::{ChunkNumber, Forward, block_user};
 
 use crate::answers::{after_commit, answer_caller, chunk_for_read, refuse};
@@ -97,12 +97,10 @@ pub(crate) fn take_block(
     else {
         return cx.defect("a block for a user who is not in memory");
     };
+    let has_names = cx.format >= Format::GROUP_BLOCKS;
     let mut has_changed = false;
     change_user_conversation(vnodes, cx, slot, conversation, chunk, |user_conversation| {
-        let values = if on { Flags::BLOCKED } else { Flags::default() };
-        let flags = user_conversation.flags.changed(Flags::BLOCKED, values);
-        has_changed = flags != user_conversation.flags;
-        user_conversation.flags = flags;
+        has_changed = user_conversation.set_block(other, on, has_names);
         has_changed
     });
     if has_changed {

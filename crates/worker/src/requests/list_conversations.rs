@@ -17,7 +17,17 @@ pub(crate) fn list_conversations(
     caller: Caller,
     request: &ListConversations,
 ) {
-    let builder = ConversationPageBuilder::new(request);
+    read_list(vnodes, cx, caller, request, ConversationPageBuilder::new(request));
+}
+
+/// Reads the rows of the caller's list into `builder`, and answers with its page.
+pub(super) fn read_list(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    caller: Caller,
+    request: &ListConversations,
+    builder: ConversationPageBuilder,
+) {
     let rows = RowRange {
         vnode: cx.config.vnodes.of_user(&caller.user),
         table: Table::ConversationLists,

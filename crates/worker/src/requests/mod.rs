@@ -11,6 +11,7 @@ pub(crate) mod directory;
 pub(crate) mod hooks;
 pub(crate) mod keys;
 pub(crate) mod leave_groups;
+pub(crate) mod list_blocked;
 pub(crate) mod list_conversations;
 pub(crate) mod list_devices;
 pub(crate) mod mark_read;

@@ -260,6 +260,8 @@ fn unconfirmed_stream_is_bounded_for_new_groups_and_invitations() {
     let near =
         (0..).map(|index| format!("near{index}")).find(|name| count.of_user(&user(name)).0 == 0).unwrap();
     world.workers.truncate(1);
+    // From format 3 on, the question for the far user's block would wait before any entry could fill the stream.
+    world.workers = world.workers.drain(..).map(|worker| worker.with_format(iris_types::Format(2))).collect();
     let (mut made, mut refusals) = (Vec::new(), 0);
     for round in 0..40 {
         let members: &[&str] = if round % 2 == 0 { &[&far] } else { &[] };

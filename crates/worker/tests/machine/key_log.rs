@@ -350,7 +350,7 @@ fn key_event_is_refused_where_a_message_would_be() {
     world.ask("b", Request::BlockUser(BlockUser { user: user("a"), on: true }));
     assert_eq!(put(&mut world, "a", &b, 1, REKEYED, b"two"), Err(ErrorCode::NotAccepted));
     let group = world.group("a", Policy::ADMINS_ADD, &[]);
-    assert_eq!(refused(world.change("a", group, "add b")), None, "changes of groups need no encryption");
+    assert_eq!(refused(world.change("a", group, "rename Tea")), None, "changes of groups need no encryption");
 }
 
 #[test]

@@ -285,3 +285,25 @@ fn notice_is_reported_also_to_the_admin_who_has_added_its_webhook() {
     assert_eq!((arrival.seq, arrival.from.as_str()), (Seq(3), iris_types::hook::NOTICE_AUTHOR));
     assert_eq!(selected(&mut world, &arrival), ("de".to_owned(), 1));
 }
+
+#[test]
+fn blocked_member_of_a_group_is_not_reported_even_with_a_mention() {
+    for workers in [1, 2] {
+        let mut world = subscribed(workers);
+        let group = world.group("carl", Policy::ADMINS_ADD, &["anna", "xena"]);
+        crate::blocks::block(&mut world, "anna", "xena", true);
+        // The block has to be read for the first message, and is in memory for the second.
+        forget_everything(&mut world);
+        world.arrivals.clear();
+        for author in ["xena", "carl", "xena"] {
+            let mut send = to_group(world.id(), group, "@anna");
+            let mut attributes = iris_types::Attributes::new();
+            attributes.mentions = vec![user("anna")];
+            send.body = send.body.with_attributes(attributes);
+            world.send_as(author, send).unwrap();
+            world.pass(2_000);
+        }
+        let authors: Vec<&str> = world.arrivals.iter().map(|arrival| arrival.from.as_str()).collect();
+        assert_eq!(authors, ["carl"]);
+    }
+}

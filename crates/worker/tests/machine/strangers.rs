@@ -56,6 +56,7 @@ const fn expected(request: &Request) -> &'static str {
         Request::Acknowledge { .. } => "cursor_ahead",
         Request::ReadHistory(ReadHistory { with: Target::User(_), .. }) => "history 1",
         Request::ListConversations(_) => "conversations 2",
+        Request::ListBlocked(_) => "conversations 0",
         Request::ListDevices => "devices 1",
         // Only own devices can be named, and `a` is the name of another user's device.
         Request::RenameDevice(_) | Request::RevokeDevice(_) => "unknown_device",
@@ -119,6 +120,7 @@ fn requests(
         // The id of the direct conversation is not the id of a group.
         history(Target::Group(ConversationId::direct(&user("a"), &user("b")))),
         Request::ListConversations(ListConversations { after: None, limit: 9 }),
+        Request::ListBlocked(ListConversations { after: None, limit: 9 }),
         Request::ListDevices,
         Request::RenameDevice(RenameDevice { device: device("a"), label: DeviceLabel::new("x").unwrap() }),
         Request::RevokeDevice(RevokeDevice { device: device("a") }),

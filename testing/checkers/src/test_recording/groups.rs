@@ -205,7 +205,7 @@ impl TestRecording {
         self.put(device, Fact::Login(crate::record::LoginFact::Closed))
     }
 
-    fn group(&mut self, word: &str) -> Conversation {
+    pub(crate) fn group(&mut self, word: &str) -> Conversation {
         let mut id = [7; 16];
         id[..word.len()].copy_from_slice(word.as_bytes());
         self.recording.conversation(ConversationId(id))

@@ -20,6 +20,9 @@ impl World {
                 self.recorder.fact(device, incarnation, Fact::Shown(seen));
                 self.learn(index, &message);
             }
+            ClientEvent::State { state, .. } if state.flags.has(iris_types::Flags::BLOCKED) => {
+                self.block_shown(index, state.conversation);
+            }
             ClientEvent::GroupCreated { group, .. } => self.learn_group(group),
             ClientEvent::Roster { group, items, .. } => self.inventory_roster(index, group, &items),
             ClientEvent::Receipts { target, seq, receipts, .. } => {

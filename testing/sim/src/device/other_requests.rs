@@ -17,14 +17,18 @@ impl World {
     /// Makes a random request. The client core may refuse it if too many requests are waiting.
     pub(super) fn act_beyond_messages(&mut self, index: usize) {
         let question = match self.random.u8(..24) {
+            _ if let Some(blocker) = self.untried_blocks.remove(&self.devices[index].user) => {
+                Some(self.try_block(index, blocker))
+            }
             0..=2 if self.groups.len() < GROUPS_MAX => Some(self.new_group(index)),
             0..=9 => self.some_change(index),
-            10..=15 => self.some_mark(index),
-            16 | 17 => self.some_flags(index),
-            18 if self.options.blocks => {
+            10..=14 => self.some_mark(index),
+            15 | 18 if self.options.blocks => {
                 let user = self.somebody_else(index);
                 Some(Query::Request(Request::BlockUser(BlockUser { user, on: self.random.bool() })))
             }
+            15 => self.some_mark(index),
+            16 | 17 => self.some_flags(index),
             19 if self.options.settings => {
                 Some(Query::Request(Request::ChangeSettings(self.some_settings())))
             }
@@ -92,6 +96,34 @@ impl World {
             }
         }
         watched
+    }
+
+    /// Records that a device has shown the block in a direct conversation of its user.
+    pub(super) fn block_shown(&mut self, index: usize, conversation: ConversationId) {
+        let blocker = self.devices[index].user.clone();
+        let mut users = (0..self.options.users).map(|number| user_name(number.into()));
+        if let Some(blocked) = users.find(|user| ConversationId::direct(&blocker, user) == conversation) {
+            self.untried_blocks.insert(blocked, blocker);
+        }
+    }
+
+    /// Returns an attempt to put a user into a group who has blocked the user of this device.
+    fn try_block(&mut self, index: usize, blocker: UserId) -> Query {
+        match self.some_group(index).filter(|_| self.random.bool()) {
+            Some(group) if self.random.bool() => {
+                Query::ChangeGroup { group, change: GroupChange::Add(blocker) }
+            }
+            Some(group) => Query::ChangeGroup { group, change: GroupChange::Invite(blocker) },
+            None => {
+                let (title, description) = self.texts();
+                Query::CreateGroup(NewGroup {
+                    title,
+                    description,
+                    policy: self.some_policy(),
+                    members: vec![blocker],
+                })
+            }
+        }
     }
 
     fn new_group(&mut self, index: usize) -> Query {

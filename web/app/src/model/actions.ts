@@ -2,6 +2,7 @@
 
 import type { Item, MessageItem } from '@iris/sdk';
 import type { App } from './app.js';
+import { noteBlock } from './blocks.js';
 import type { Chat } from './chat.js';
 import { forwardFile } from './files.js';
 import { announce, say } from './voice.js';
@@ -27,6 +28,12 @@ export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {
 
 export function canDelete(app: App, chat: Chat, item: Item): boolean {
   return canAnswer(app, chat, item) && (item.from === app.user || chat.isAdmin);
+}
+
+/** Blocks a person, which also declines that person's invitations, or ends the block. */
+export async function setBlock(app: App, user: string, on: boolean): Promise<void> {
+  await (on ? app.iris.block(user) : app.iris.unblock(user));
+  noteBlock(user, on);
 }
 
 /** Adds a reaction of the user, or takes it back if it is there. */

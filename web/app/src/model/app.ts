@@ -5,6 +5,7 @@ import { Iris, IrisError, type Options, type State, type With } from '@iris/sdk'
 import { Tokens } from './account.js';
 import { post, sendTokens } from './api.js';
 import { Arrivals } from './arrivals.js';
+import { blockedUsers, readBlocks } from './blocks.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
 import { explain } from './errors.js';
@@ -149,6 +150,8 @@ export class App {
     iris.on('group_receipt', ({ group, everybody }) => this.#marks(group, everybody.delivered, everybody.read));
     iris.on('conversation', ({ conversation, read, unread, ...flags }) => {
       const chat = this.#byConversation(conversation);
+      // The event does not name a person who is blocked or unblocked before the first message.
+      if (!chat && (flags.blocked || blockedUsers.value.size > 0)) this.#readBlocks();
       if (!chat) return;
       chat.readOnServer(read, unread);
       chat.flag(flags);
@@ -243,10 +246,15 @@ export class App {
     }
     // The inbox may take long, so the list is read at once.
     if (state.status === 'syncing' && was.status !== 'syncing') void this.refresh();
+    if (state.status !== was.status && (state.status === 'syncing' || state.status === 'live')) this.#readBlocks();
     if (state.status === 'live' && was.status !== 'live') {
       void this.refresh().then(() => this.watch());
       if (was.status === 'connecting' && was.reason) announce(t('chat-connected-again'));
     }
+  }
+
+  #readBlocks(): void {
+    readBlocks(this.iris).catch((error: unknown) => this.#failed(error));
   }
 
   /** Asks for the list of conversations; one at a time, the last one anew. */
@@ -343,6 +351,7 @@ export class App {
       this.unreadLine.value = chat && chat.unread > 0 ? chat.read.value + 1 : 0;
       if (chat && chat.lastSeq.value === 0) chat.openedAt ||= this.#latest() + 1;
       this.open.value?.timeline.close();
+      if (this.open.value) this.open.value.unfolded.value = new Set();
       chat?.timeline.open(this.iris, chat.with, this.unreadLine.value);
       this.open.value = chat;
     });

@@ -3,6 +3,7 @@
 import { batch } from '@preact/signals';
 import type { Entry, WebhookChange, WebhookNotice } from '@iris/sdk';
 import type { App } from './app.js';
+import { isBlocked } from './blocks.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
@@ -74,12 +75,12 @@ export class Arrivals {
     const isNews = chat.isNews(entry.seq);
     chat.add(entry, own);
     chat.typing.value = new Set([...chat.typing.value].filter((user) => user !== author));
-    const isMention = !isChange && entry.mentions?.includes(app.user) === true;
+    const isMention = !isChange && entry.mentions?.includes(app.user) === true && !isBlocked(author);
     if (isMention) chat.mention(entry.seq);
     if (own || isMention) app.remember(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
     const flags = { muted: chat.muted.value, mentions_muted: chat.mentionsMuted.value };
-    if (own || !isNews || !isHeard(flags, entry, app.user)) return undefined;
+    if (own || !isNews || isBlocked(author) || !isHeard(flags, entry, app.user)) return undefined;
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
     const text = isChange ? changeText(entry, author, app.user) : previewOf(entry);
     return { chat, entry, title, text };

@@ -1,6 +1,6 @@
 /** One chat: what the list shows of it, and its timeline. */
 
-import { signal, type Signal } from '@preact/signals';
+import { computed, signal, type Signal } from '@preact/signals';
 import type {
   BroughtBack,
   ChatSummary,
@@ -20,6 +20,7 @@ import type {
   TimelinePage,
   With,
 } from '@iris/sdk';
+import { isBlocked, noteBlock } from './blocks.js';
 import { nameSignal } from './directory.js';
 import { harmless } from './hidden.js';
 import { Timeline } from './timeline.js';
@@ -65,7 +66,9 @@ export class Chat {
   readonly mentionsMuted = signal(false);
   readonly pinned = signal(false);
   readonly archived = signal(false);
-  readonly blocked = signal(false);
+  readonly blocked = computed(() => this.user !== undefined && isBlocked(this.user));
+  /** Blocked members whose messages the user has asked to see, until the chat is left. */
+  readonly unfolded = signal<ReadonlySet<string>>(new Set());
   readonly standing = signal<Summary['standing']>('member');
   /** Up to where the others have it: of a direct chat the other member, of a group all. */
   readonly delivered = signal(0);
@@ -133,6 +136,11 @@ export class Chat {
     return this.standing.value === 'member' && !this.blocked.value && !isSilenced;
   }
 
+  /** Returns `true` if the words of this author are kept out of sight. In a direct chat they are from before the block, and stay. */
+  folds(author: string): boolean {
+    return this.isGroup && isBlocked(author) && !this.unfolded.value.has(author);
+  }
+
   /** Returns `true` for a text that has passed the server without encryption. */
   isPlain({ type, seq, encrypted }: Item): boolean {
     return type === 'message' && seq !== undefined && !encrypted;
@@ -192,7 +200,7 @@ export class Chat {
   takeNewest({ items, last_seq }: TimelinePage, me: string): void {
     const item = items.at(-1);
     this.newest.value = { item, upTo: last_seq };
-    if (item?.type === 'message' && item.mentions.includes(me)) this.mention(item.seq ?? 0);
+    if (item?.type === 'message' && item.mentions.includes(me) && !isBlocked(item.from)) this.mention(item.seq ?? 0);
   }
 
   mention(seq: number): void {
@@ -241,7 +249,7 @@ export class Chat {
     this.mentionsMuted.value = mentions_muted === true;
     this.pinned.value = pinned;
     this.archived.value = archived;
-    this.blocked.value = blocked;
+    if (this.user !== undefined) noteBlock(this.user, blocked);
   }
 
   /** How far the others are; never moves back. */

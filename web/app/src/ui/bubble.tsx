@@ -174,7 +174,7 @@ function Quote({ quote, chat, me, tabIndex }: { quote: QuoteOf; chat: Chat; me: 
         {edited && <small> · {t('message-edited')}</small>}
       </span>
       <span class="quote-text" dir="auto">
-        {quoteText(quote)}
+        {chat.folds(from) ? t('blocks-folded') : quoteText(quote)}
       </span>
     </button>
   );
@@ -182,10 +182,12 @@ function Quote({ quote, chat, me, tabIndex }: { quote: QuoteOf; chat: Chat; me: 
 
 function Reactions({ app, chat, item, tabIndex }: PartProps): JSX.Element {
   const isOpen = canAnswer(app, chat, item);
-  const more = item.reactions.length - REACTIONS_SHOWN_MAX;
+  // A reaction can be any short text, so those of blocked members are left out.
+  const reactions = item.reactions.map(({ emoji, users }) => ({ emoji, users: users.filter((user) => !chat.folds(user)) })).filter(({ users }) => users.length > 0);
+  const more = reactions.length - REACTIONS_SHOWN_MAX;
   return (
     <div class="reactions">
-      {item.reactions.slice(0, REACTIONS_SHOWN_MAX).map(({ emoji, users }) => {
+      {reactions.slice(0, REACTIONS_SHOWN_MAX).map(({ emoji, users }) => {
         const label = t('reaction-by', { emoji, names: namesOf(users, app.user) });
         return (
           <button

@@ -6,6 +6,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { codeOf } from '../model/errors.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
@@ -124,11 +125,14 @@ function BringAll({ users, isAdding, admit, close }: BringAllProps) {
   const [done, setDone] = useState(0);
   useEffect(() => () => waiting.clear(), []);
   const work = async () => {
+    const refused: string[] = [];
     for (const user of waiting) {
-      await admit(user);
+      // One person's block must not keep all the others out.
+      await admit(user).catch((error: unknown) => (codeOf(error) === 'not_accepted' ? refused.push(user) : Promise.reject(error)));
       waiting.delete(user);
       setDone((before) => before + 1);
     }
+    if (refused.length > 0) say(t('blocks-left-out', { count: refused.length }));
   };
   const question = users.length === 1 ? t('group-1-person-not-in') : t('group-people-not-in-group', { count: users.length });
   const text = done === 0 ? t('group-includes-anybody-who-left', { question }) : t('group-of-done', { done, count: users.length });

@@ -5,6 +5,7 @@ import type { ComponentChildren, JSX, TargetedKeyboardEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { canAnswer, canDelete, canEdit, copy, ownReactions, toggleReaction } from '../model/actions.js';
 import type { App } from '../model/app.js';
+import { isBlocked } from '../model/blocks.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { QUICK_REACTIONS } from '../model/emoji.js';
@@ -12,6 +13,7 @@ import { saveFile } from '../model/files.js';
 import { lineOf } from '../model/items.js';
 import { announce } from '../model/voice.js';
 import { t } from '../model/words.js';
+import { ConfirmBlock } from './blocks.js';
 import { EmojiPicker } from './emoji-picker.js';
 import { Confirm } from './forms.js';
 import { Forward } from './forward.js';
@@ -22,7 +24,7 @@ import { MessageInfo } from './message-info.js';
 const MARGIN = 8;
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
-type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete';
+type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete' | 'block';
 
 /** The message whose menu is open, the point at which it was asked for, and its first view. */
 export interface MenuRequest {
@@ -64,6 +66,7 @@ export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
 
   if (view === 'forward') return <Forward app={app} from={chat} item={item} close={close} />;
   if (view === 'info') return <MessageInfo app={app} chat={chat} item={item} close={close} />;
+  if (view === 'block') return <ConfirmBlock app={app} user={item.from} close={close} />;
   if (view === 'delete') {
     const text = item.from === app.user ? t('delete-own') : t('delete-as-admin', { name: displayName(item.from) });
     const work = (): Promise<void> => app.iris.delete(chat.with, item).then(() => announce(t('message-deleted-by-you')));
@@ -113,6 +116,7 @@ function entriesOf(app: App, chat: Chat, item: MessageItem): Entry[] {
     item.file !== undefined && { icon: 'download', label: t('menu-save'), leadsTo: () => void saveFile(app, chat, item) },
     { icon: 'forward', label: t('menu-forward'), leadsTo: 'forward' },
     (hasReaders || item.reactions.length > 0) && { icon: 'info', label: hasReaders ? t('menu-readers') : t('menu-reactions'), leadsTo: 'info' },
+    chat.isGroup && item.from !== app.user && !isBlocked(item.from) && { icon: 'block', label: t('panels-block', { name: displayName(item.from) }), leadsTo: 'block' },
     canDelete(app, chat, item) && { icon: 'trash', label: t('menu-delete'), leadsTo: 'delete' },
   ];
   return entries.filter((entry) => entry !== false);

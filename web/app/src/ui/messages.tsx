@@ -9,6 +9,7 @@ import { fileLabel } from '../model/gist.js';
 import { isLine, lineOf } from '../model/items.js';
 import type { Line } from '../model/lines.js';
 import { t } from '../model/words.js';
+import { Folded } from './blocks.js';
 import { Bubble, type BubbleProps } from './bubble.js';
 import { Icon, Ticks } from './icons.js';
 import { memo } from './memo.js';
@@ -59,7 +60,7 @@ export function Lines({ app, lines = [] }: { app: App; lines: readonly Line[] | 
 
 export const Row = memo(
   function Row({ day, unread, lines, ...props }: BubbleProps & Place & { lines: readonly Line[] | undefined }): JSX.Element {
-    const { app, item } = props;
+    const { app, chat, item } = props;
     return (
       <>
         {day && (
@@ -80,6 +81,8 @@ export const Row = memo(
             {item.type === 'timer' && <Icon name="timer" size={14} />}
             {lineOf(item, app.user)}
           </div>
+        ) : chat.folds(item.from) && !props.isFound ? (
+          <Folded chat={chat} item={item} opens={props.opens} />
         ) : (
           <Bubble {...props} />
         )}

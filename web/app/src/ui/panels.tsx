@@ -2,10 +2,12 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Settings as UserSettings } from '@iris/sdk';
+import { setBlock } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import { displayName, renameMe } from '../model/directory.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
+import { BlockedPeople } from './blocks.js';
 import { Credentials } from './credentials.js';
 import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
@@ -117,6 +119,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           </label>
         </section>
       )}
+      <BlockedPeople app={app} />
       {app.keys.isReady.value && <StrictChecks app={app} />}
       {app.session.isAccount && <Credentials app={app} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
@@ -185,11 +188,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
       chat.pinned.value = flags.pin ?? chat.pinned.value;
       chat.archived.value = flags.archive ?? chat.archived.value;
     });
-  const block = (on: boolean) =>
-    void app.run(async () => {
-      await (on ? app.iris.block(chat.user ?? '') : app.iris.unblock(chat.user ?? ''));
-      chat.blocked.value = on;
-    });
+  const block = (on: boolean) => void app.run(() => setBlock(app, chat.user ?? '', on));
   return (
     <SidePanel title={chat.isGroup ? t('panels-group') : t('panels-contact')} close={close}>
       <div class="person-big">

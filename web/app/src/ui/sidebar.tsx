@@ -169,7 +169,7 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   const last = chat.last.value;
   const { item, upTo = 0 } = chat.newest.value ?? {};
   const isBehind = last !== undefined && last.seq > upTo && !item?.sending;
-  const line = (message: { from: string; seq?: number }, text: string) => (
+  const line = (message: { from: string; seq?: number }, text: string) => chat.folds(message.from) ? t('blocks-folded') : (
     <>
       {message.from === app.user && <Ticks state={tickOf(chat, message)} />}
       {message.from !== app.user && chat.isGroup && <span class="chat-row-from">{displayName(message.from)}: </span>}

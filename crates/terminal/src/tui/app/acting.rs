@@ -3,7 +3,7 @@
 use iris_client::{ConversationId, Flags, Role, Target};
 use iris_client_core::{Draft, EncryptionQuery, Query};
 use iris_types::GroupChange;
-use iris_types::request::{BlockUser, Request, SetFlags};
+use iris_types::request::{Request, SetFlags};
 
 use super::super::effect::{Effect, Purpose};
 use super::super::panel::Panel;
@@ -46,6 +46,8 @@ impl App {
             },
             SlashCommand::Search(text) => self.begin_search(text),
             SlashCommand::Cancel => self.cancel_transfer(),
+            SlashCommand::Block { user: Some(user), on } => self.set_block(user, on),
+            SlashCommand::Blocked => self.list_blocked(),
             SlashCommand::Next => self.open_unread(),
             SlashCommand::Archived => {
                 self.shows_archived = !self.shows_archived;
@@ -83,10 +85,7 @@ impl App {
                 let values = if on { mask } else { Flags::default() };
                 self.change(Request::SetFlags(SetFlags { target, mask, values }), t!("done"));
             }
-            (SlashCommand::Block(on), Target::User(user)) => {
-                let done = t!("blocked", on = on);
-                self.change(Request::BlockUser(BlockUser { user: user.clone(), on }), done);
-            }
+            (SlashCommand::Block { on, .. }, Target::User(user)) => self.set_block(user.clone(), on),
             (SlashCommand::Members, Target::Group(group)) => {
                 self.ask(Request::ReadGroup { group: *group }, Purpose::Group(id));
                 let roster = iris_client::RosterQuery { group: *group, after: None, limit: None };

@@ -43,18 +43,34 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
             columns,
         );
     };
+    if app.folds(thread, &item.from) && app.view.selected.as_ref() != Some(&item.key) {
+        return notice_lines(&format!("{time} {}", t!("blocked-folded")), columns);
+    }
     let beside = |text: String| Line::from(cut(&format!("{MARGIN}{text}"), columns)).dim();
     let colour = if item.from == app.me { Color::Reset } else { colour_of(&item.from) };
     let author = Span::from(name(&item.from, &app.me)).fg(colour);
-    let mut lines = Vec::from_iter(content.reply_to.as_ref().map(|quote| beside(quote_text(quote, &app.me))));
+    let quote = content.reply_to.as_ref().map(|quote| {
+        if app.folds(thread, &quote.from) {
+            format!("┌ {}", t!("blocked-folded"))
+        } else {
+            quote_text(quote, &app.me)
+        }
+    });
+    let mut lines = Vec::from_iter(quote.map(&beside));
     lines.extend(message(&time, &author, styled(content, &app.me), signs(app, thread, item), columns));
     if let Some(text) = &content.earlier_text {
         let earlier =
             wrap(&t!("doubt-earlier", text = one_line(text)), columns.saturating_sub(MARGIN.len()).max(1));
         lines.extend(earlier.into_iter().map(&beside));
     }
-    if !content.reactions.is_empty() {
-        let reactions = content.reactions.iter().map(|reaction| match &reaction.users[..] {
+    // A reaction can be any short text, so those of blocked members are left out.
+    let mut reactions = content.reactions.clone();
+    for reaction in &mut reactions {
+        reaction.users.retain(|user| !app.folds(thread, user));
+    }
+    reactions.retain(|reaction| !reaction.users.is_empty());
+    if !reactions.is_empty() {
+        let reactions = reactions.iter().map(|reaction| match &reaction.users[..] {
             [user] => format!("{} {}", reaction.emoji, name(user, &app.me)),
             users if users.contains(&app.me) => format!("{} {} ({})", reaction.emoji, users.len(), t!("you")),
             users => format!("{} {}", reaction.emoji, users.len()),

@@ -94,6 +94,9 @@ fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
 /// Returns the preview of a conversation's last message for the list. In a direct conversation, removes the other
 /// user's name from its start, because the list already shows that name.
 fn preview(app: &App, thread: &Thread) -> String {
+    if thread.preview_from.as_ref().is_some_and(|author| app.folds(thread, author)) {
+        return t!("blocked-folded");
+    }
     let of_other = thread.other().map(|user| format!("{user}: "));
     match of_other.and_then(|prefix| thread.preview.strip_prefix(&prefix).map(str::to_owned)) {
         Some(text) if thread.other() != Some(&app.me) => text,

@@ -3,6 +3,7 @@
 use iris_client::{Hit, Quote, QuoteState, Reaction, Reference, SearchBatch};
 use iris_client_core::Draft;
 use iris_types::limits::SCREEN_MESSAGES_MAX;
+use iris_types::request::Request;
 use ratatui::style::Modifier;
 
 use super::*;
@@ -299,4 +300,26 @@ fn screen_speaks_german_without_a_missing_word() {
             .zip(&english)
             .all(|(german, english)| german != english && !english.starts_with("command-"))
     );
+}
+
+#[test]
+fn blocked_member_is_listed_and_folded_and_neither_rings_nor_mentions() {
+    let mut conversations = list();
+    let mut xena = summary(user("xena").into(), direct("xena"), 0, 0, &entry(0, "xena", 0, text("x")));
+    xena.flags = Flags::BLOCKED;
+    conversations.push(xena);
+    let mut screen = TestScreen::with_list(100, 24, conversations);
+    let (group, title) = tea();
+    screen.tell(message(title, group, 10, "xena", text("@alice rude")));
+    assert!(!screen.done.contains(&Effect::Bell) && !screen.shows("@4") && !screen.shows("rude"));
+    screen.app.open_target(Target::Group(group));
+    screen
+        .history(&group.into(), vec![entry(9, "carol", 1, text("kind")), entry(10, "xena", 0, text("rude"))]);
+    assert!(screen.shows("kind") && screen.shows("you blocked the sender") && !screen.shows("rude"));
+    screen.line("/unblock xena");
+    assert!(screen.has_asked(|query| {
+        matches!(query, Query::Request(Request::BlockUser(block)) if block.user == user("xena") && !block.on)
+    }));
+    screen.line("/blocked");
+    assert_eq!(screen.app.panel.as_ref().map(|panel| &panel.lines[..]), Some(&["xena".to_owned()][..]));
 }

@@ -35,7 +35,9 @@ pub(crate) fn keep_if_at_home(
         vnodes.users.get(slot).and_then(|user| Some((user.user.clone(), user.vnode, other_home(cx, user)?)));
     let Some((user, vnode, cell)) = away else { return Some(command) };
     match command {
-        UserCommand::Permits { .. } | UserCommand::Locate { .. } => return Some(command),
+        UserCommand::Permits { .. } | UserCommand::Locate { .. } | UserCommand::Notify(_) => {
+            return Some(command);
+        }
         UserCommand::PassOn { hops, message } if hops < HOME_REDIRECTS_MAX => {
             send_ephemeral_in(cx, Some(cell), vnode, Ephemeral::ForUser { user, hops: hops + 1, message });
         }

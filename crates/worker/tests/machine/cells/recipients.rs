@@ -96,3 +96,20 @@ fn long_queue_leaves_half_of_the_waiting_places_to_others() {
         sent(regions.send(&name, &name, "note")).unwrap();
     }
 }
+
+#[test]
+fn block_in_another_cell_holds_and_is_never_skipped_behind_a_cut() {
+    let (mut regions, anna, bert) = pair(WorkerLimits::default());
+    regions.home(&bert).attach(&bert);
+    let block = iris_types::request::BlockUser { user: user(&anna), on: true };
+    assert_eq!(regions.ask(&bert, Request::BlockUser(block)), Answer::Done);
+    regions.pass(4 * DELAY_MS);
+    let group = group(&mut regions, &anna, &[&bert]);
+    let add = format!("add {bert}");
+    assert_eq!(refused(change(&mut regions, &anna, group, &add)), Some(ErrorCode::NotAccepted));
+    regions.cut_both_ways(0, 1);
+    let request = Request::ChangeGroup(ChangeGroup { id: regions.id(), group, change: change_of(&add) });
+    let request = regions.home(&anna).begin_any(&anna, request);
+    regions.pass(2 * (RELAY_MS_MAX + RELAY_RESEND_MS));
+    assert_eq!(refusals(&mut regions, &anna, &[request]), [Some(ErrorCode::Unavailable)]);
+}

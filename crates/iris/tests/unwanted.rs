@@ -1,0 +1,42 @@
+//! What people can do about unwanted contact, with a real server and clients that encrypt.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
+
+use serde_json::{Value, json};
+
+use crate::encryption::{assert_no_alarm, done, group, hear, say, synced};
+use crate::support::{Chat, DevServer};
+
+fn listed(chat: &mut Chat, command: &str) -> Vec<Value> {
+    chat.ask(command, json!({}), "conversations")["items"].as_array().unwrap().clone()
+}
+
+#[test]
+fn block_declines_invitations_and_keeps_the_blocker_out_of_groups_that_work_without_him() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let [mut bob, mut carol, mut xena] = ["bob", "carol", "xena"].map(|name| synced(server.chat(name, "a")));
+    let invitation = xena.ask("group_create", json!({"name": "Come", "members": ["bob"]}), "group");
+    bob.wait_for("member");
+    done(&mut bob, "block", json!({"user": "xena"}));
+
+    let tea = group(&mut xena, &["bob", "carol"]);
+    say(&mut xena, &tea, "without bob");
+    hear(&mut carol, "without bob");
+    for command in ["group_add", "group_invite"] {
+        let refusal = xena.ask(command, json!({"group": tea["group"], "user": "bob"}), "done");
+        assert_eq!(refusal["name"], "not_accepted", "{command}");
+    }
+    say(&mut xena, &tea, "still without bob");
+    hear(&mut carol, "still without bob");
+    let state = carol.ask("conversation_encryption", tea.clone(), "conversation_encryption");
+    assert_eq!(state["not_admitted"], json!([]), "{state}");
+
+    let [declined] = &listed(&mut bob, "conversations")[..] else { panic!("not one conversation") };
+    let [blocked] = &listed(&mut bob, "blocked")[..] else { panic!("not one block") };
+    assert_eq!((&declined["group"], &declined["standing"]), (&invitation["group"], &json!("gone")));
+    assert_eq!(
+        (&blocked["with"], &blocked["blocked"], &blocked["seq"]),
+        (&json!("xena"), &json!(true), &json!(0))
+    );
+    assert_no_alarm(&[&bob, &carol, &xena]);
+}
