@@ -44,6 +44,20 @@ await build({
   legalComments: 'none',
   charset: 'utf8',
 });
+// The licences of the dictionaries ask that their notices stay with them.
+const notices = ['common', 'en', 'de'].map((name) => readFileSync(join(here, `node_modules/@zxcvbn-ts/language-${name}/NOTICE.md`), 'utf8'));
+await build({
+  absWorkingDir: here,
+  entryPoints: { strength: 'app/src/strength-worker.ts' },
+  outdir: join(app, 'assets'),
+  bundle: true,
+  minify: true,
+  format: 'esm',
+  target: ['es2022', 'chrome111', 'firefox113', 'safari16.4'],
+  banner: { js: `/* zxcvbn-ts, under the MIT licence.\n\n${[...new Set(notices)].join('\n\n')} */` },
+  legalComments: 'none',
+  charset: 'utf8',
+});
 await build({
   absWorkingDir: here,
   entryPoints: { iris: 'app/src/style/iris.css', console: 'app/src/style/console.css' },
@@ -69,7 +83,8 @@ for (const problem of problems()) {
 
 // The service worker keeps the page and its files for a start without a connection. Their hashes tie it to this build.
 const hashOf = (bytes) => createHash('sha256').update(bytes).digest('base64');
-const ofPage = readdirSync(join(app, 'assets')).filter((file) => !file.startsWith('console.')).sort();
+// The console and the choice of a password need the server anyway.
+const ofPage = readdirSync(join(app, 'assets')).filter((file) => !/^(console|strength)\./.test(file)).sort();
 const paths = [['/', 'index.html'], ...ofPage.map((file) => [`/assets/${file}`, `assets/${file}`])];
 const files = Object.fromEntries(paths.map(([path, file]) => [path, `sha256-${hashOf(readFileSync(join(app, file)))}`]));
 // A service worker can serve only pages at or below its own path, and not every browser loads it as a module.

@@ -235,7 +235,7 @@ test('a password of 0.2 is sent once, and an organisation can forbid its wrap', 
   await page.waitForSelector('[role=alert]:has-text("password is wrong")');
   await enter(page, '[name=password]', password);
   await page.waitForSelector('.sidebar, main.approval');
-  for (const text of [password, 'password-salt', 'old_hash_proof']) assertUnseen(sent, text);
+  for (const text of [password, 'old_hash_proof']) assertUnseen(sent, text);
 
   await old.admin('settings', '--set', 'password_recovery=off');
   const invited = await visit(t, await old.admin('invite', '--user', 'zoe'));

@@ -31,6 +31,8 @@ export class Server {
   directory = mkdtempSync(join(tmpdir(), 'iris-web-'));
   ready;
 
+  /** The program. Tests of upgrades begin with that of a release. */
+  binary = BINARY;
   /** Further arguments of `iris dev`. */
   more = [];
   /** Further environment variables. */
@@ -52,7 +54,7 @@ export class Server {
     const reserved = async () => `127.0.0.1:${await reservePort()}`;
     const { address = await reserved(), web_address = await reserved(), web_https_address = await reserved() } = this.ready ?? {};
     const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address.split(':').at(-1)];
-    this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, ...this.environment } });
+    this.#child = spawn(this.binary, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, ...this.environment } });
     this.#endsWithUs ??= process.on('exit', () => this.#child.kill('SIGKILL'));
     this.ready = await this.#announced();
     return this.ready;
@@ -95,7 +97,7 @@ export class Server {
 
   /** Runs a command of `iris` for this server, and returns what it prints. */
   async command(...words) {
-    const { stdout } = await promisify(execFile)(BINARY, [...words, '--dir', this.directory], { env: { ...process.env, ...this.environment } });
+    const { stdout } = await promisify(execFile)(this.binary, [...words, '--dir', this.directory], { env: { ...process.env, ...this.environment } });
     return stdout.trim();
   }
 

@@ -24,7 +24,6 @@ const INPUTS: &[&str] = &[
     "crates/client-json/src/",
     "crates/client-web/src/",
     "crates/e2ee/src/",
-    "crates/http-api/src/common_passwords.txt",
     "crates/media/src/",
     "crates/protocol/src/",
     "crates/types/src/",

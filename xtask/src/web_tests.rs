@@ -53,6 +53,8 @@ const BOTH_STORES: &[&str] = &[
 ];
 /// Browser test that loads the module of [`VECTORS`].
 const TABS: &str = "tabs.browser.test.mjs";
+/// Browser test that runs the binaries of releases.
+const PASSWORDS: &str = "passwords.browser.test.mjs";
 /// Time limit of one file.
 const LIMIT: Duration = Duration::from_secs(900);
 const WEEK_LIMIT: Duration = Duration::from_secs(1_200);
@@ -165,6 +167,11 @@ impl Tests<'_> {
         }
         command.args(["--test", "--test-reporter=tap", &format!("--test-name-pattern={pattern}"), path]);
         command.env("IRIS_BINARY", build::program(self.root, "iris")?);
+        if path.ends_with(PASSWORDS) {
+            for (variable, commit) in build::RELEASES {
+                command.env(variable, build::previous_release(self.root, commit)?);
+            }
+        }
         command.env("IRIS_TEST_TIER", self.tier.choose("standard", "full"));
         Ok(command)
     }

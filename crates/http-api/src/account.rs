@@ -143,21 +143,21 @@ pub(crate) async fn reauthenticate(
     Body(ProofBody { passkey }): Body<ProofBody>,
 ) -> Result<Json<Reauthenticated>, Problem> {
     let Writer { user, secret, .. } = caller;
-    let (credential, credentials_at, challenge) = match (Given::of(&request)?, passkey) {
+    let (credential, credentials_at, challenge, is_salted) = match (Given::of(&request)?, passkey) {
         (Some(password), None) => {
-            let (_, set_at) = password_check::check(&service, &request, &user, false, password).await?;
-            (recovery::PASSWORD.to_vec(), set_at, None)
+            let checked = password_check::check(&service, &request, &user, false, password).await?;
+            (recovery::PASSWORD.to_vec(), checked.set_at, None, checked.is_salted)
         }
         (None, Some(passkey)) => {
             let (credentials, set_at) = read_credentials(&service, &user).await?;
             let challenge =
                 in_ceremony(&service, &request, |ceremony| passkey.verify(ceremony, &credentials))?;
-            (passkey.id().ok_or(Problem::WrongPasskey)?, set_at, Some(challenge))
+            (passkey.id().ok_or(Problem::WrongPasskey)?, set_at, Some(challenge), false)
         }
         _ => return Err(Problem::BadRequest("Give either a password or a passkey.")),
     };
     // The call below fails if the credentials have changed meanwhile.
-    let proved = recovery::after_proof(&service, &user, &credential).await?;
+    let proved = recovery::after_proof(&service, &user, &credential, is_salted).await?;
     match service.calls.call(&user, &AccountCall::Reauthenticate { secret, credentials_at, challenge }).await
     {
         Ok(AccountAnswer::Rights { fresh_for_ms, .. }) => {

@@ -22,6 +22,7 @@ mod organisation;
 mod passkeys;
 mod password_check;
 mod password_rules;
+mod password_salt;
 mod passwords;
 mod problem;
 mod provider;

@@ -3,24 +3,23 @@
 //! An account of format 1 has the hash of the password itself, so it converts only when the server gets that password. A
 //! browser sends it only after both sides have shown that they know this hash. So neither a wrong password nor one of
 //! another account leaves the browser, and a stranger cannot tell which accounts exist.
-
-use std::sync::Arc;
+//!
+//! A password is *salted* if its secret was derived with the [salt of its name](crate::password_salt). Those of release 0.3 are not, and
+//! neither are those that programs set. Nothing tells a stranger which kind an account has, so one attempt may bring both secrets.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
-use aws_lc_rs::hmac;
-use axum::Json;
-use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::secret::sha256;
 use iris_edge::Clock as _;
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountCall, Credential, PasswordHash};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
+use crate::password_salt::{self, NameSalt};
 use crate::passwords::{Password, SignInSecret};
 use crate::problem::Problem;
-use crate::request::{self, Body, Request};
+use crate::request::{self, Request};
 use crate::service::Service;
 use crate::sign_in::read_credentials;
 use crate::{password_rules, recovery};
@@ -30,46 +29,49 @@ use crate::{password_rules, recovery};
 struct Fields {
     password: Option<Password>,
     sign_in_secret: Option<SignInSecret>,
+    salted_secret: Option<SignInSecret>,
+    name_salt: Option<NameSalt>,
     old_hash_proof: Option<String>,
-}
-
-#[derive(Deserialize)]
-pub(crate) struct SaltBody {
-    user: String,
-}
-
-#[derive(Serialize)]
-pub(crate) struct Salt {
-    salt: String,
 }
 
 /// A password as a client gives it.
 pub(crate) enum Given {
     Plain(Password),
-    /// `old_hash_proof` shows that the client knows the hash that format 1 would have.
+    /// At least one of the secrets is there. `old_hash_proof` shows that the client knows the hash that format 1 would have.
     Derived {
-        secret: SignInSecret,
+        unsalted: Option<SignInSecret>,
+        salted: Option<SignInSecret>,
+        name_salt: Option<NameSalt>,
         old_hash_proof: Option<String>,
     },
 }
 
 /// The password of an account.
-struct Stored {
+pub(crate) struct Stored {
     user: UserId,
-    hash: PasswordHash,
-    is_derived: bool,
+    pub(crate) hash: PasswordHash,
+    pub(crate) is_derived: bool,
     set_at: Timestamp,
+}
+
+/// A password that has turned out to be right.
+pub(crate) struct Checked {
+    pub(crate) user: UserId,
+    /// Date of the user's credentials.
+    pub(crate) set_at: Timestamp,
+    pub(crate) is_salted: bool,
 }
 
 impl Given {
     /// Reads the password of a request, `None` if it has none.
     pub(crate) fn of(request: &Request) -> Result<Option<Self>, Problem> {
-        let Fields { password, sign_in_secret, old_hash_proof } = request.body()?;
-        match (password, sign_in_secret) {
-            (None, None) => Ok(None),
-            (Some(password), None) => Ok(Some(Self::Plain(password))),
-            (None, Some(secret)) => Ok(Some(Self::Derived { secret, old_hash_proof })),
-            (Some(_), Some(_)) => Err(Problem::BadRequest("Give either a password or a sign-in secret.")),
+        let Fields { password, sign_in_secret: unsalted, salted_secret: salted, name_salt, old_hash_proof } =
+            request.body()?;
+        match (password, unsalted.is_some() || salted.is_some()) {
+            (None, false) => Ok(None),
+            (Some(password), false) => Ok(Some(Self::Plain(password))),
+            (None, true) => Ok(Some(Self::Derived { unsalted, salted, name_salt, old_hash_proof })),
+            (Some(_), true) => Err(Problem::BadRequest("Give either a password or a sign-in secret.")),
         }
     }
 
@@ -78,50 +80,50 @@ impl Given {
     }
 }
 
-/// Tells anybody the salt of a password of format 1. All other names get one that looks the same.
-pub(crate) async fn salt(
-    State(service): State<Arc<Service>>,
-    Body(body): Body<SaltBody>,
-) -> Result<Json<Salt>, Problem> {
-    let name = request::user(&body.user)?;
-    let old = find(&service, &name, true).await?.filter(|stored| !stored.is_derived);
-    // The text is longer than the signed part of a passkey's challenge, which has the same key.
-    let text = format!("salt of a password that does not exist: {}", name.as_str().to_ascii_lowercase());
-    let invented = hmac::sign(service.credentials.secret().challenge_key(), text.as_bytes());
-    let salt = old.as_ref().map_or(&invented.as_ref()[..16], |old| &old.hash.salt[..]);
-    Ok(Json(Salt { salt: BASE64.encode(salt) }))
-}
-
 /// Checks a new password of `user` as far as the server sees it, and returns the credential to store.
 pub(crate) async fn credential(
     service: &Service,
     user: &UserId,
     given: Given,
 ) -> Result<Credential, Problem> {
+    const ONE_SECRET: &str =
+        "A new password is either `sign_in_secret`, or `salted_secret` with its `name_salt`.";
     if let Given::Plain(password) = &given {
         password_rules::check(password.text(), user).map_err(Problem::WeakPassword)?;
     }
     let can_store_derived = recovery::read(service, user).await?.is_some();
-    let secret = match given {
-        Given::Plain(password) if can_store_derived => service.hasher.derive(&password, user).await?,
-        Given::Derived { secret, .. } if can_store_derived => secret,
-        Given::Plain(password) => {
-            return service.hasher.hash(password.bytes()).await.map(Credential::Password);
+    let present = password_salt::present(service, user).await?;
+    let (secret, salt) = match given {
+        // A program may later sign in with the secret that release 0.3 has documented.
+        Given::Plain(password) if can_store_derived => {
+            (service.hasher.derive(&password, user, None).await?, present)
         }
-        Given::Derived { .. } => return Err(Problem::Upgrading),
+        Given::Plain(password) => {
+            return service.hasher.hash(password.bytes(), present).await.map(Credential::Password);
+        }
+        Given::Derived { .. } if !can_store_derived => return Err(Problem::Upgrading),
+        Given::Derived { unsalted: Some(secret), salted: None, .. } => (secret, present),
+        // The salt comes with the secret, because the name may have got another since the client has asked.
+        Given::Derived { unsalted: None, salted: Some(secret), name_salt: Some(salt), .. } => {
+            if !password_salt::is_on(service) {
+                return Err(Problem::Upgrading);
+            }
+            (secret, salt)
+        }
+        Given::Derived { .. } => return Err(Problem::field("salted_secret", ONE_SECRET)),
     };
-    service.hasher.hash(secret.bytes()).await.map(Credential::DerivedPassword)
+    service.hasher.hash(secret.bytes(), salt).await.map(Credential::DerivedPassword)
 }
 
-/// Checks a password within the limits on wrong ones. Returns its user, and the date of the user's credentials. A name
-/// that `was_typed` is also tried in small letters, because phones begin words with a capital.
+/// Checks a password within the limits on wrong ones. A name that `was_typed` is also tried in small letters,
+/// because phones begin words with a capital.
 pub(crate) async fn check(
     service: &Service,
     request: &Request,
     name: &UserId,
     was_typed: bool,
     given: Given,
-) -> Result<(UserId, Timestamp), Problem> {
+) -> Result<Checked, Problem> {
     // All spellings of a name share their attempts.
     let counted = request::user(&name.as_str().to_ascii_lowercase())?;
     let how = service.limits.count_password(&counted, request.from, service.clock.now().monotonic)?;
@@ -133,11 +135,15 @@ pub(crate) async fn check(
     if checked.as_ref().err() != Some(&Problem::WrongPassword) {
         service.limits.forgive_password(&counted, request.from, how);
     }
-    checked.map(|stored| (stored.user, stored.set_at))
+    checked
 }
 
 /// Returns the password of the first spelling of `name` that has one.
-async fn find(service: &Service, name: &UserId, was_typed: bool) -> Result<Option<Stored>, Problem> {
+pub(crate) async fn find(
+    service: &Service,
+    name: &UserId,
+    was_typed: bool,
+) -> Result<Option<Stored>, Problem> {
     let small = request::user(&name.as_str().to_ascii_lowercase())?;
     let mut found = None;
     for user in [Some(name), Some(&small).filter(|small| was_typed && *small != name)].into_iter().flatten() {
@@ -153,33 +159,44 @@ async fn find(service: &Service, name: &UserId, was_typed: bool) -> Result<Optio
     Ok(found)
 }
 
-/// Returns `stored` if `given` is its password. A wrong one takes the same work with any kind of account, and with none.
+/// Checks that `given` is the `stored` password. A wrong one takes the same work with any kind of account, and with none.
 async fn compare(
     service: &Service,
     name: &UserId,
     stored: Option<Stored>,
     given: Given,
-) -> Result<Stored, Problem> {
+) -> Result<Checked, Problem> {
     let hash = stored.as_ref().map(|stored| stored.hash);
     let old = stored.as_ref().filter(|stored| !stored.is_derived);
-    let is_right = match given {
-        Given::Derived { secret, old_hash_proof } => {
+    let fits = async |secret: Option<SignInSecret>| match secret {
+        Some(secret) => Ok::<_, Problem>(service.hasher.verify(secret.bytes(), hash).await? && old.is_none()),
+        None => Ok(false),
+    };
+    let is_salted = match given {
+        Given::Derived { unsalted, salted, old_hash_proof, .. } => {
             if let Some((old, proof)) = old.zip(old_hash_proof) {
                 refuse_if_proved(&old.hash, &proof)?;
             }
-            service.hasher.verify(secret.bytes(), hash).await? && old.is_none()
+            if fits(salted).await? { Some(true) } else { fits(unsalted).await?.then_some(false) }
         }
         Given::Plain(password) => {
-            let secret = service.hasher.derive(&password, name).await?;
+            let secret = service.hasher.derive(&password, name, None).await?;
             let hashed = if old.is_some() { password.bytes() } else { secret.bytes() };
-            let is_right = service.hasher.verify(hashed, hash).await?;
-            if let Some(old) = old.filter(|_| is_right) {
-                convert(service, old, &secret).await?;
+            if service.hasher.verify(hashed, hash).await? {
+                if let Some(old) = old {
+                    convert(service, old, &secret).await?;
+                }
+                Some(false)
+            } else if password_salt::is_on(service) {
+                let salt = hash.as_ref().map_or_else(NameSalt::default, NameSalt::of);
+                fits(Some(service.hasher.derive(&password, name, Some(salt)).await?)).await?.then_some(true)
+            } else {
+                None
             }
-            is_right
         }
     };
-    stored.filter(|_| is_right).ok_or(Problem::WrongPassword)
+    let (Stored { user, set_at, .. }, is_salted) = stored.zip(is_salted).ok_or(Problem::WrongPassword)?;
+    Ok(Checked { user, set_at, is_salted })
 }
 
 /// Asks for the password itself if the client has proved to know its hash. The hash must not sign in, because backups
@@ -196,7 +213,7 @@ fn refuse_if_proved(old: &PasswordHash, proof: &str) -> Result<(), Problem> {
 /// Stores the hash of the sign-in secret in place of that of the password, if the stored format allows it.
 async fn convert(service: &Service, old: &Stored, secret: &SignInSecret) -> Result<(), Problem> {
     if recovery::read(service, &old.user).await?.is_some() {
-        let to = service.hasher.hash(secret.bytes()).await?;
+        let to = service.hasher.hash(secret.bytes(), NameSalt::of(&old.hash)).await?;
         service.calls.call(&old.user, &AccountCall::ConvertPassword { from: old.hash, to }).await?;
     }
     Ok(())

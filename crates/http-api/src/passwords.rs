@@ -10,7 +10,6 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::secret::sha256;
-use iris_server_files::random;
 use iris_server_limits::{
     PASSWORD_DERIVATION_KIB, PASSWORD_DERIVATION_PASSES, PASSWORD_HASH_KIB, PASSWORD_HASH_PASSES,
     PASSWORDS_WAITING_MAX,
@@ -22,6 +21,7 @@ use tokio::sync::oneshot;
 use unicode_normalization::UnicodeNormalization as _;
 use zeroize::Zeroizing;
 
+use crate::password_salt::NameSalt;
 use crate::problem::Problem;
 
 /// Niceness that is added for the threads. On a busy machine each gets about a tenth of the time of one that serves clients.
@@ -94,16 +94,21 @@ impl Hasher {
     }
 
     /// Derives the sign-in secret from a password of `user`, as the web client does.
-    pub(crate) async fn derive(&self, password: &Password, user: &UserId) -> Result<SignInSecret, Problem> {
-        let mut output = submit(&self.derivations, Run::derivation(password, user)).await?;
+    pub(crate) async fn derive(
+        &self,
+        password: &Password,
+        user: &UserId,
+        salt: Option<NameSalt>,
+    ) -> Result<SignInSecret, Problem> {
+        let mut output = submit(&self.derivations, Run::derivation(password, user, salt)).await?;
         // The rest is the wrapping key.
         output.truncate(SECRET_BYTES);
         Ok(SignInSecret(output))
     }
 
-    /// Hashes a new password or sign-in secret with a random salt.
-    pub(crate) async fn hash(&self, input: &[u8]) -> Result<PasswordHash, Problem> {
-        let settings = present_costs(*random().map_err(Problem::internal)?);
+    /// Hashes a new password or sign-in secret. The hash keeps the salt of its user's name.
+    pub(crate) async fn hash(&self, input: &[u8], salt: NameSalt) -> Result<PasswordHash, Problem> {
+        let settings = present_costs(salt.for_hash()?);
         let hash = submit(&self.hashes, Run::hash(input, &settings)).await?;
         Ok(PasswordHash { hash: hash[..].try_into().map_err(Problem::internal)?, ..settings })
     }
@@ -122,12 +127,15 @@ impl Run {
         Self { input: input.to_vec().into(), salt, memory_kib, passes, output_bytes: hash.len() }
     }
 
-    /// Returns the run that yields the sign-in secret and the wrapping key. Its salt depends only on the user name, so
-    /// that it stays when the server gets another address.
-    fn derivation(password: &Password, user: &UserId) -> Self {
+    /// Returns the run that yields the sign-in secret and the wrapping key. Without `name_salt` it is that of release 0.3.
+    fn derivation(password: &Password, user: &UserId, name_salt: Option<NameSalt>) -> Self {
         let mut salt = [0; 16];
-        let named = format!("iris password {}", user.as_str().to_ascii_lowercase());
-        salt.copy_from_slice(&sha256(named.as_bytes())[..16]);
+        let mut named = format!("iris password {}", user.as_str().to_ascii_lowercase()).into_bytes();
+        if let Some(NameSalt(bytes)) = name_salt {
+            named.push(b' ');
+            named.extend(bytes);
+        }
+        salt.copy_from_slice(&sha256(&named)[..16]);
         Self {
             input: password.bytes().to_vec().into(),
             salt,

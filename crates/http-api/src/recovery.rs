@@ -52,6 +52,9 @@ pub(crate) struct RecoveryState {
 pub(crate) struct Proved {
     wrap: Option<String>,
     recovery: Option<RecoveryState>,
+    /// `true` if the credential is a salted password, so that the client knows which of its wrapping keys counts.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    salted: bool,
 }
 
 #[derive(Serialize)]
@@ -127,12 +130,14 @@ pub(crate) async fn after_proof(
     service: &Service,
     user: &UserId,
     credential: &[u8],
+    is_salted: bool,
 ) -> Result<Proved, Problem> {
     let recovery = read(service, user).await?;
     let wrap = recovery.as_ref().and_then(|recovery| recovery.wrap_of(credential));
     Ok(Proved {
         wrap: wrap.map(|wrap| BASE64.encode(wrap)),
         recovery: recovery.as_ref().map(|recovery| state(service, recovery)),
+        salted: is_salted,
     })
 }
 

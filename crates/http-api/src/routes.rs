@@ -18,7 +18,7 @@ use crate::problem::Problem;
 use crate::request::Request;
 use crate::service::Service;
 use crate::{
-    account, admin, notifications, organisation, password_check, recovery, response, sessions, sign_in,
+    account, admin, notifications, organisation, password_salt, recovery, response, sessions, sign_in,
     sign_on, user_handle, users,
 };
 
@@ -37,7 +37,7 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route_layer(map_response_with_state(Arc::clone(service), count_refusal));
     let api = Router::new()
         .route("/link", post(sign_in::read_link))
-        .route("/password-salt", post(password_check::salt))
+        .route("/password-salt", post(password_salt::read))
         .route("/passkey-challenge", post(sign_in::challenge))
         .route("/passkey-handle", post(user_handle::read))
         .route("/passkey-user", post(user_handle::user))

@@ -13,7 +13,7 @@ use iris_vnode::account::{
 use serde::{Deserialize, Serialize};
 
 use crate::passkeys::{self, Assertion, Ceremony, Registration};
-use crate::password_check::{self, Given};
+use crate::password_check::{self, Checked, Given};
 use crate::problem::Problem;
 use crate::recovery::{self, Proved};
 use crate::request::{self, Body, Request};
@@ -143,10 +143,10 @@ pub(crate) async fn with_password(
     Body(body): Body<PasswordBody>,
 ) -> Result<WithCookie<Granted>, Problem> {
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
-    let (user, credentials_at) =
+    let Checked { user, set_at: credentials_at, is_salted } =
         password_check::check(&service, &request, &typed, true, Given::required(&request)?).await?;
     provider_only::check(&service, &user).await?;
-    let proved = recovery::after_proof(&service, &user, recovery::PASSWORD).await?;
+    let proved = recovery::after_proof(&service, &user, recovery::PASSWORD, is_salted).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
     begin(&service, &request, &user, device, "a password", Some(proved), call).await
 }
@@ -162,7 +162,8 @@ pub(crate) async fn with_passkey(
         Some(in_ceremony(&service, &request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
     provider_only::check(&service, &user).await?;
     let proved =
-        recovery::after_proof(&service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?).await?;
+        recovery::after_proof(&service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?, false)
+            .await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge, session };
     let begun = begin(&service, &request, &user, device, "a passkey", Some(proved), call).await;
     begun.map_err(|problem| if problem == Problem::WrongPassword { Problem::WrongPasskey } else { problem })

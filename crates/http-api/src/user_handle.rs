@@ -68,6 +68,10 @@ impl HandleKeys {
         *self.known.lock().unwrap_or_else(PoisonError::into_inner) = keys.to_vec();
     }
 
+    pub(crate) fn first(&self) -> Option<HandleKey> {
+        self.known.lock().unwrap_or_else(PoisonError::into_inner).first().copied()
+    }
+
     fn decrypt(&self, handle: &[u8]) -> Option<UserId> {
         self.known.lock().unwrap_or_else(PoisonError::into_inner).iter().find_map(|key| decrypt(key, handle))
     }
@@ -121,7 +125,7 @@ async fn user_of(service: &Service, handle: &[u8]) -> Result<Option<UserId>, Pro
 
 /// Returns the key for new handles, and makes it if there is none. It is not taken from the edge's copy, because a restore
 /// may have removed it.
-async fn stored_key(service: &Service) -> Result<HandleKey, Problem> {
+pub(crate) async fn stored_key(service: &Service) -> Result<HandleKey, Problem> {
     let _making = service.handles.making.lock().await;
     // The copy in this cell comes first, so that a passkey can be added while the original is out of reach.
     if let Some(key) = Settings::read(service).await?.handle_keys.first() {

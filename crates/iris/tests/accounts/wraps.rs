@@ -59,3 +59,47 @@ fn wrap_goes_only_to_whoever_has_just_proved_its_credential() {
     let after_link = api.sign_in("anna", "thief", PASSWORD).unwrap();
     assert_eq!(after_link["wrap"], Value::Null);
 }
+
+#[test]
+fn salt_of_a_name_is_its_own_and_tells_nothing_about_its_account() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let salts = |server: &DevServer, user: &str| {
+        Api::of(server).post("password-salt", &Value::Null, &json!({"user": user})).unwrap()
+    };
+    let before = ["anna", "nobody"].map(|user| salts(&server, user));
+    assert_ne!(before[0]["name_salt"], before[1]["name_salt"]);
+    assert_eq!(salts(&server, "Anna"), before[0]);
+    let api = Api::of(&server);
+    let invitation = admin(&server, "invite --user anna");
+    let link = invitation.trim().split_once("#link=").unwrap().1;
+    let join = |mut body: Value| {
+        body["link"] = link.into();
+        body["device"] = "web".into();
+        api.post("sign-in/link", &Value::Null, &body)
+    };
+    assert_eq!(join(json!({"salted_secret": SECRET})), Err("bad_request".to_owned()));
+    let session = join(json!({"salted_secret": SECRET, "name_salt": before[0]["name_salt"]})).unwrap();
+    assert_eq!(salts(&server, "anna"), before[0]);
+    let both = json!({"user": "anna", "salted_secret": SECRET, "sign_in_secret": "A".repeat(43)});
+    assert_eq!(api.post("reauthenticate", &session, &both).unwrap()["salted"], true);
+
+    // A program sets a password without the salt. Setting the same one again still ends the other sessions.
+    let unsalted = json!({"user": "anna", "device": "other", "sign_in_secret": SECRET});
+    api.post("account/password", &session, &unsalted).unwrap();
+    let other = api.post("sign-in/password", &Value::Null, &unsalted).unwrap();
+    api.post("account/password", &session, &unsalted).unwrap();
+    assert_eq!(api.renew(&other), Err("no_session".to_owned()));
+    let both = json!({"user": "anna", "salted_secret": "A".repeat(43), "sign_in_secret": SECRET});
+    assert_eq!(api.post("reauthenticate", &session, &both).unwrap().get("salted"), None);
+
+    server.kill();
+    crate::support::write_private(
+        &server.directory().join("tokens.secret"),
+        b"abcdefghijklmnopqrstuv0123456789",
+    );
+    server.restart();
+    assert_eq!(["anna", "nobody"].map(|user| salts(&server, user)), before);
+    let elsewhere = DevServer::start(&folder.path().join("other"));
+    assert_ne!(salts(&elsewhere, "nobody")["name_salt"], before[1]["name_salt"]);
+}

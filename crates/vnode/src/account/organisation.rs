@@ -23,7 +23,7 @@ pub struct Setting {
     pub value: Bytes,
 }
 
-/// Key that encrypts user names to the user handles of passkeys.
+/// Key that encrypts user names to the user handles of passkeys. It also invents the salts of names without a password.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct HandleKey(pub [u8; 32]);
 

@@ -20,6 +20,7 @@ export async function signInWith(profile: Profile, user: string, method: string,
     return ask(newDevice());
   });
   proved.wrap = granted.wrap;
+  proved.salted = granted.salted;
   chooseUser(granted.user);
   return profile.signInToAccount(granted.user, granted.device);
 }

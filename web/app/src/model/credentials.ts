@@ -4,7 +4,8 @@ import { signInWith } from './account.js';
 import { createPasskey, proveNewPasskey, signWithPasskey, userOfPasskey } from './passkeys.js';
 import { choosePassword, provePassword } from './password.js';
 import type { Profile, Session } from './profile.js';
-import { keepSignIn, PASSWORD, type Proved } from './proofs.js';
+import { keepSignIn, type Proved } from './proofs.js';
+import { judgeOnce } from './weak-password.js';
 
 export async function signInWithPassword(profile: Profile, user: string, typed: string): Promise<Session> {
   let session!: Session;
@@ -14,6 +15,7 @@ export async function signInWithPassword(profile: Profile, user: string, typed: 
     return proved;
   });
   keepSignIn(session.user, proof);
+  judgeOnce(session.user, typed);
   return session;
 }
 
@@ -30,10 +32,10 @@ export async function signInWithPasskey(profile: Profile, typedUser: string): Pr
   return session;
 }
 
-export async function joinWithPassword(profile: Profile, user: string, link: string, typed: string): Promise<Session> {
-  const { signInSecret, wrappingKey } = await choosePassword(user, typed);
-  const session = await signInWith(profile, user, 'link', { link, sign_in_secret: signInSecret });
-  keepSignIn(session.user, { credential: PASSWORD, wrappingKey, signInSecret });
+export async function joinWithPassword(profile: Profile, user: string, name: string, link: string, typed: string): Promise<Session> {
+  const proof = await choosePassword(user, name, typed);
+  const session = await signInWith(profile, user, 'link', { link, ...proof.fields });
+  keepSignIn(session.user, proof);
   return session;
 }
 

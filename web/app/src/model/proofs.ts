@@ -6,6 +6,8 @@ export const PASSWORD = '';
 /** The part of the server's answer to a password or passkey that only its prover gets. */
 export interface Proved {
   wrap?: string | null | undefined;
+  /** The password's secrets are those with the salt of its name. */
+  salted?: boolean | undefined;
 }
 
 /** A credential that the person has just given. Bytes are in base64url. */
@@ -13,8 +15,8 @@ export interface Proof extends Proved {
   credential: string;
   /** Missing for a passkey without the PRF extension. */
   wrappingKey: string | undefined;
-  /** Lets the page fetch the password's wrap again. */
-  signInSecret?: string;
+  /** The fields of a request that stand for the password. They let the page fetch its wrap again. */
+  fields?: object;
 }
 
 let ofSignIn: { user: string; proof: Proof } | undefined;

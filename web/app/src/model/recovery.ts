@@ -179,14 +179,14 @@ export class Recovery {
   /** Sets the password, together with its wrap if {@link unlock} has got the key, or if the person has typed it. */
   async setPassword(typed: string, writtenKey?: string): Promise<void> {
     const { user } = this.#app;
-    const { signInSecret, wrappingKey } = await choosePassword(user, typed);
+    const proof = await choosePassword(user, displayName(user), typed);
     if (writtenKey !== undefined) await this.useWrittenKey(writtenKey);
     // The time in which the key stays in memory may have ended while the form was open.
     if (this.state.value?.wrapped.includes(PASSWORD) && !this.#isWrapGivenUp) await this.unlock();
     const { key } = this.#ring;
     const isWrapped = key !== undefined && this.state.value?.wrapped.includes(PASSWORD) && this.#ring.takesWrap(PASSWORD);
-    await postFresh(user, 'account/password', { sign_in_secret: signInSecret, wrap: isWrapped ? await wrap(user, wrappingKey, [key]) : undefined });
-    await this.#quietly(() => this.#ring.refresh(true).then(() => this.#take({ credential: PASSWORD, wrappingKey, signInSecret })));
+    await postFresh(user, 'account/password', { ...proof.fields, wrap: isWrapped ? await wrap(user, proof.wrappingKey, [key]) : undefined });
+    await this.#quietly(() => this.#ring.refresh(true).then(() => this.#take(proof)));
     // The server has kept nothing about a user with tokens so far.
     if (writtenKey !== undefined && this.state.value?.written !== true) await this.#quietly(() => this.#ring.store({ written: true }));
   }
@@ -297,8 +297,8 @@ export class Recovery {
     if (this.#unapproved && Date.now() - this.#unapproved.at > WAITING_MS_MAX) this.#unapproved = undefined;
     if (!this.#unapproved) return;
     const { proof } = this.#unapproved;
-    if (proof.signInSecret !== undefined && this.state.value?.version !== before && this.state.value?.wrapped.includes(PASSWORD)) {
-      const { wrap: fetched } = await post<Proved>('reauthenticate', { user: this.#app.user, sign_in_secret: proof.signInSecret });
+    if (proof.fields !== undefined && this.state.value?.version !== before && this.state.value?.wrapped.includes(PASSWORD)) {
+      const { wrap: fetched } = await post<Proved>('reauthenticate', { user: this.#app.user, ...proof.fields });
       await this.#take({ ...proof, wrap: fetched });
     } else if (await this.#ring.tryKeys()) {
       // The wrap is stored before the device list names its key.

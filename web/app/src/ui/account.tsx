@@ -165,7 +165,7 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
 function FirstCredential({ link, owner: { user, name }, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
   const attempts = useAttempts();
   return (
-    <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
+    <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, name, link, value('password')).then(signedIn)}>
       {hasPasskeys() && (
         <>
           <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>

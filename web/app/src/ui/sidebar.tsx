@@ -20,6 +20,7 @@ import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
 import { RecoveryNotice } from './recovery.js';
 import { Hits, useSearch } from './search.js';
+import { WeakPasswordNotice } from './weak-password.js';
 
 export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
@@ -61,6 +62,7 @@ export function Sidebar({ app }: { app: App }) {
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
       <RecoveryNotice app={app} />
+      <WeakPasswordNotice app={app} />
       <div class="chat-list" ref={list}>
         {chats.length > 0 && (
           <div role="list">
