@@ -365,7 +365,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
     await enter(page, button('Make the links'));
     await page.waitForSelector('table');
     await server.admin('invite', '--user', 'alice');
-    const pages = { invite: 'table', overview: '.problem', users: 'a.row', 'users/alice': 'text=Suspension', groups: '.empty', limits: 'form', audit: 'table' };
+    const pages = { invite: 'table', overview: '.problem', users: 'a.row', 'users/alice': 'text=Suspension', secrets: '.empty, .rows', groups: '.empty', limits: 'form', audit: 'table' };
     for (const [place, content] of Object.entries(pages)) {
       await open(page, place, '');
       await page.waitForSelector(content);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { createGroup, openChat, say, waitForText } from './pages.mjs';
+import { assertAccessible, join } from './people.mjs';
 import { closeAll, connect, itemWhen, live } from './sdkclient.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
@@ -67,4 +68,31 @@ test('a program gets a notice and no message, and pages of the history pass over
   await itemWhen(iris, { group }, (item) => item.type === 'notice' && item.text === 'two');
   const { value } = await iris.history({ group }, { limit: 1 }).next();
   assert.deepEqual(value.entries.map(({ change }) => change), ['created']);
+});
+
+test('the console names the webhooks of somebody who is suspended, ends one and takes one over', LIMIT, async (t) => {
+  const profile = await browser.profile();
+  t.after(() => profile.close());
+  const erin = await browser.open(profile, server, 'erin');
+  const dave = await connect(server, 'dave', 'bot');
+  await live(dave);
+  const group = await dave.groups.create({ name: 'Everybody', members: ['erin'], policy: ['admins_add'] });
+  const urls = [await dave.webhooks.add(group, 'IT support'), await dave.webhooks.add(group, 'Alerts')];
+  const page = await join(t, 'olga', 'Olga Berg', '--role', 'administrator');
+  await page.goto(new URL('/console.html#users/dave', page.url()).href);
+  await page.getByRole('button', { name: 'Suspend' }).click();
+  await page.click('dialog .button-danger');
+  await page.getByRole('button', { name: 'End: Webhook “IT support” in Everybody' }).waitFor();
+  await assertAccessible(page, 'secrets of a user');
+  await page.getByRole('button', { name: 'End: Webhook “IT support” in Everybody' }).click();
+  await page.click('dialog .button-danger');
+  await page.waitForSelector('text=It has ended');
+  await page.click('nav >> text=Secrets');
+  await page.getByRole('button', { name: 'Take over: Webhook “Alerts” in Everybody' }).click();
+  await page.click('dialog button[type=submit]');
+  await page.waitForSelector('.row:has-text("who is suspended. It is taken over.")');
+  await assertAccessible(page, 'all secrets');
+  assert.deepEqual([await post(urls[0], 'still here'), await post(urls[1], 'Disk full')], [404, 200]);
+  await openChat(erin, 'Everybody');
+  await erin.locator('.change', { hasText: 'An administrator removed the webhook “IT support”' }).waitFor();
 });

@@ -17,7 +17,7 @@ use crate::audit::Action;
 use crate::entrance::{Entrance, Failure};
 use crate::operator::{Operator, UNAVAILABLE};
 use crate::users::{self, audited_call};
-use crate::{directory, management};
+use crate::{directory, management, secrets};
 
 /// A bot as administrators see it.
 #[derive(Serialize, Deserialize)]
@@ -66,11 +66,13 @@ pub async fn create<E: Entrance>(
     key: NewKey,
 ) -> Result<(), E::Error> {
     let action = Action::new("create-bot").about(bot).detail(describe(&key));
+    let id = key.id;
     let change = async {
         entrance.change(bot, AccountCall::Index { manager: None }).await?;
         entrance.change(bot, AccountCall::Bot(BotCall::Create { name, key })).await
     };
     entrance.audited(action, change).await?;
+    secrets::record_maker(entrance, bot, id).await;
     // The key has to reach the operator, because the command cannot be repeated.
     if let Err(refusal) = management::list(entrance, bot).await {
         tracing::warn!(%bot, "a new bot is missing from the directory until it is renamed: {refusal}");
@@ -80,7 +82,10 @@ pub async fn create<E: Entrance>(
 
 pub async fn add_key<E: Entrance>(entrance: &E, bot: &UserId, key: NewKey) -> Result<(), E::Error> {
     let action = Action::new("add-key").detail(describe(&key));
-    audited_call(entrance, bot, action, AccountCall::Bot(BotCall::AddKey { key })).await.map(drop)
+    let id = key.id;
+    audited_call(entrance, bot, action, AccountCall::Bot(BotCall::AddKey { key })).await?;
+    secrets::record_maker(entrance, bot, id).await;
+    Ok(())
 }
 
 /// Returns the id and the scopes of a key, for the audit log.

@@ -16,10 +16,12 @@ use crate::messages::clock::{ClockReport, ClockRequest};
 use crate::messages::cluster::Report;
 use crate::messages::files::FilesRequest;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
+use crate::messages::secrets::SecretsRequest;
 use crate::messages::{
     AdminRequest, AdminResponse, Job, JobProgress, NOT_A_REQUEST, SLOW_ALLOWANCE_MAX, WatchedJob,
 };
 use crate::ownerless::{Groups, Members};
+use crate::secrets::Secrets;
 use crate::{organisation, socket};
 
 /// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
@@ -121,6 +123,16 @@ pub fn revoke_key(
     let reply: RevocationReply = serde_json::from_str(lines.next().unwrap_or_default())?;
     let about_backups = reply.warning.map(|warning| format!("warning: {warning}"));
     Ok((reply.step, about_backups.into_iter().chain(lines.map(str::to_owned)).collect()))
+}
+
+/// Returns a page of the webhooks and API keys.
+pub fn secrets(socket: &Path, after: Option<String>) -> Result<Secrets> {
+    read(socket, &AdminRequest::Secrets(SecretsRequest::List { after }))
+}
+
+/// Returns the webhooks and API keys that a person may have made.
+pub fn secrets_of(socket: &Path, user: &str) -> Result<Secrets> {
+    read(socket, &AdminRequest::Secrets(SecretsRequest::ListOf { user: user.to_owned() }))
 }
 
 /// Returns the organisation's settings.

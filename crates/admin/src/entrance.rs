@@ -14,6 +14,7 @@ use crate::audit::{self, Action};
 use crate::operator::Operator;
 use crate::organisation::InvalidChange;
 use crate::ownerless::GroupRefusal;
+use crate::secrets::{Gap, SecretRefusal};
 
 /// A caller of administrative operations. As an [`Operator`], it reads and takes the steps that follow a change.
 pub trait Entrance: Operator {
@@ -57,6 +58,13 @@ pub enum Failure {
     /// The user is suspended, but still in some groups.
     #[error("{0}")]
     GroupsNotLeft(AccountRefusal),
+    #[error("{0}")]
+    Secret(SecretRefusal),
+    /// The user is locked out, but not all webhooks and API keys of the user were found.
+    #[error("{0}")]
+    SecretsLeft(Gap),
+    #[error("an API key is refused, but some of its bot's users may keep their tokens for up to an hour")]
+    TokensLeft,
 }
 
 impl Failure {
@@ -67,10 +75,14 @@ impl Failure {
             | Self::Group(GroupRefusal::Other(AccountRefusal::Other(refusal))) => {
                 audit::outcome_of(refusal.code)
             }
-            Self::NoEntry(_) | Self::Refused(_) | Self::Group(_) | Self::InvalidSettings(_) => {
-                Outcome::Refused
+            Self::NoEntry(_)
+            | Self::Refused(_)
+            | Self::Group(_)
+            | Self::InvalidSettings(_)
+            | Self::Secret(_) => Outcome::Refused,
+            Self::Unfinished(_) | Self::GroupsNotLeft(_) | Self::SecretsLeft(_) | Self::TokensLeft => {
+                Outcome::Done
             }
-            Self::Unfinished(_) | Self::GroupsNotLeft(_) => Outcome::Done,
         }
     }
 }

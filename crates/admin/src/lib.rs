@@ -2,7 +2,7 @@
 //! `iris admin`.
 //!
 //! Each operation is one function with all its steps, such as [`users::suspend`]. The others are in [`users`], [`bots`],
-//! [`files`], [`organisation`] and [`ownerless`]. One that changes something takes the [`entrance::Entrance`] through which it
+//! [`files`], [`organisation`], [`ownerless`] and [`secrets`]. One that changes something takes the [`entrance::Entrance`] through which it
 //! was asked for. One that only reads takes any [`operator::Operator`].
 //!
 //! [`messages`] are what crosses the socket, and [`client`] sends them.
@@ -29,6 +29,7 @@ pub mod organisation;
 pub mod ownerless;
 pub mod problem;
 pub mod secret;
+pub mod secrets;
 pub mod settings_copy;
 pub mod settings_reader;
 pub mod socket;

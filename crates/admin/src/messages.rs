@@ -9,6 +9,7 @@ pub mod homes;
 pub mod nodes;
 pub mod organisation;
 pub mod salvage;
+pub mod secrets;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -64,6 +65,7 @@ pub enum AdminRequest {
     },
     Organisation(OrganisationRequest),
     Bot(bots::BotRequest),
+    Secrets(secrets::SecretsRequest),
     Files(files::FilesRequest),
     Homes(homes::HomesRequest),
     Clock(clock::ClockRequest),

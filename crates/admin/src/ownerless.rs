@@ -62,6 +62,10 @@ pub fn cursor(text: &str) -> Option<GroupCursor> {
     Some(GroupCursor { vnode: vnode.parse().ok()?, from: ConversationId::parse(from).ok()?.0 })
 }
 
+pub(crate) fn cursor_text(next: GroupCursor) -> String {
+    format!("{}-{}", next.vnode, hexadecimal(&next.from).as_str())
+}
+
 /// Looks at a bounded number of vnodes and groups from `from` on. Groups in which nobody else is left are not listed.
 pub async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Groups, AccountRefusal> {
     let (mut found, mut next, mut scans, mut reads) = (Vec::new(), Some(from), 0, 0);
@@ -89,8 +93,7 @@ pub async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Group
         }
         (next, scans, reads) = (later, scans + 1, reads + groups.len());
     }
-    let text = |next: GroupCursor| format!("{}-{}", next.vnode, hexadecimal(&next.from).as_str());
-    Ok(Groups { groups: found, next: next.map(text) })
+    Ok(Groups { groups: found, next: next.map(cursor_text) })
 }
 
 /// Returns the members behind `after` of a group without an owner.

@@ -16,6 +16,7 @@ use crate::entrance::{Entrance, Failure};
 use crate::invitation;
 use crate::management::{self, end_management, wait_for_new_tokens};
 use crate::operator::{Operator, UNAVAILABLE};
+use crate::secrets::{self, Occasion, Secret};
 
 /// The person whom an invitation is for.
 pub enum Invitee {
@@ -129,11 +130,21 @@ pub async fn resume<E: Entrance>(entrance: &E, user: &UserId) -> Result<(), E::E
     Ok(())
 }
 
-/// Erases a suspended user. Only an urgent erasure does not wait for the suspension to be old enough.
-pub async fn erase<E: Entrance>(entrance: &E, user: &UserId, is_urgent: bool) -> Result<(), E::Error> {
+/// Erases a suspended user. Only an urgent erasure does not wait for the suspension to be old enough. Returns the webhooks
+/// and API keys that have ended with the user.
+pub async fn erase<E: Entrance>(
+    entrance: &E,
+    user: &UserId,
+    is_urgent: bool,
+) -> Result<Vec<Secret>, E::Error> {
     let action = Action::new("erase").detail(if is_urgent { "at once" } else { "" });
     audited_call(entrance, user, action, AccountCall::Erase { is_urgent }).await?;
-    Ok(management::finish_erasure(entrance, user).await.map_err(Failure::Unfinished)?)
+    // A region that is out of reach must not keep the secrets in the others alive.
+    let (finished, ended) =
+        join(management::finish_erasure(entrance, user), secrets::end_all(entrance, user, Occasion::Erasure))
+            .await;
+    finished.map_err(Failure::Unfinished)?;
+    ended
 }
 
 /// Revokes all tokens and sessions of the user, and waits until new tokens work.

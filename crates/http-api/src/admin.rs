@@ -9,6 +9,7 @@ mod groups;
 mod guard;
 mod invite;
 mod overview;
+mod secrets;
 mod settings;
 mod users;
 
@@ -49,6 +50,9 @@ pub(crate) fn router() -> Router<Arc<Service>> {
         .route("/bots/revoke-key", post(bots::revoke_key))
         .route("/bots/adopt", post(bots::adopt))
         .route("/bots/release", post(bots::release))
+        .route("/secrets", post(secrets::list))
+        .route("/secrets/end", post(secrets::end))
+        .route("/secrets/take-over", post(secrets::take_over))
         .route("/files", post(files::count))
         .route("/files/remove", post(files::remove))
         .route("/groups/ownerless", post(groups::list))

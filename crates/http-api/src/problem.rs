@@ -3,6 +3,7 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::entrance::Failure;
+use iris_admin::secrets::{Gap, SecretRefusal};
 use iris_http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
@@ -78,6 +79,12 @@ pub(crate) enum Problem {
     LastCredential,
     #[error("A backup was made on request less than 15 minutes ago.")]
     BackupTooSoon,
+    #[error("There is no such webhook or valid API key.")]
+    NoSecret,
+    #[error("Only the secret of somebody who is suspended, erased or has left can be taken over.")]
+    NotLeftBehind,
+    #[error("Some webhooks, API keys or tokens of those keys may not have ended. Repeat the request.")]
+    SecretsLeft,
     #[error("There is no such group.")]
     NoGroup,
     #[error("There is no such webhook. Check the URL, or ask an admin of the group for a new one.")]
@@ -241,6 +248,9 @@ impl Problem {
             Self::NoAccount => (NOT_FOUND, "no_account"),
             Self::Exists => (CONFLICT, "exists"),
             Self::TargetSuspended => (CONFLICT, "target_suspended"),
+            Self::NoSecret => (NOT_FOUND, "no_secret"),
+            Self::NotLeftBehind => (CONFLICT, "not_left_behind"),
+            Self::SecretsLeft => (UNAVAILABLE, "secrets_left"),
             Self::NoGroup => (NOT_FOUND, "no_group"),
             Self::NoHook => (NOT_FOUND, "no_webhook"),
             Self::HooksOff => (FORBIDDEN, "webhooks_off"),
@@ -333,6 +343,10 @@ impl From<Failure> for Problem {
             Failure::Group(refusal) => refusal.into(),
             Failure::InvalidSettings(invalid) => Self::field(invalid.field, invalid.rule),
             Failure::GroupsNotLeft(_) => Self::GroupsNotLeft,
+            Failure::Secret(SecretRefusal::NoSecret) => Self::NoSecret,
+            Failure::Secret(SecretRefusal::NotLeftBehind) => Self::NotLeftBehind,
+            Failure::SecretsLeft(Gap::Upgrading) => Self::Upgrading,
+            Failure::SecretsLeft(Gap::Unread) | Failure::TokensLeft => Self::SecretsLeft,
         }
     }
 }

@@ -36,6 +36,7 @@ mod interface;
 mod invitations;
 mod isolation;
 mod key_rotation;
+mod leavers;
 mod lost_devices;
 mod lost_region;
 mod metrics;

@@ -102,6 +102,14 @@ pub const GROUP_SCAN_ROWS_MAX: usize = 2_048;
 pub const GROUP_SEARCH_STEPS_MAX: usize = 256;
 /// Maximum number of groups that such a request reads at the same time.
 pub const GROUP_SEARCH_READS_MAX: usize = 16;
+/// Maximum number of rows of a user's conversation list that one call reads to find all groups of that user.
+pub const LIST_SCAN_ROWS_MAX: usize = 1_024;
+/// Maximum number of requests in which `iris doctor` looks for the webhooks and API keys of people who have left. Each covers some
+/// hundred groups.
+pub const DOCTOR_SECRET_PAGES_MAX: usize = 40;
+/// Milliseconds without a word from the provider after which a user's webhooks and API keys count as left behind. It is longer than
+/// most holidays, and ends nothing.
+pub const PROVIDER_ABSENCE_MS: u64 = 30 * 24 * 3_600_000;
 /// Milliseconds for which a server names a former address. By then each session that was left there has ended.
 pub const FORMER_ADDRESS_MS: u64 = SESSION_IDLE_MS_MAX;
 /// Number of its addresses that a server remembers, so that a few mistakes in `name` do not hide the true former one.

@@ -14,6 +14,7 @@ mod organisation;
 mod overload;
 mod repair;
 mod salvage;
+mod secrets;
 mod shell;
 mod stranded;
 mod unchanged;
@@ -61,7 +62,7 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// wait until new tokens work.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Time limit for `iris upgrade`, `iris admin keys`, `cells`, `files` and `bot`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+/// Time limit for `iris upgrade`, `iris admin keys`, `cells`, `files`, `bot`, `secrets` and `erase`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
 const COMMITS_PER_REQUEST: u32 = 8; // layout
@@ -244,6 +245,7 @@ impl AdminSocket {
             )?),
             AdminRequest::Organisation(request) => self.act_on_organisation(shell, request).await,
             AdminRequest::Bot(request) => self.act_on_bots(shell, request).await,
+            AdminRequest::Secrets(request) => self.act_on_secrets(shell, request).await,
             AdminRequest::Files(request) => self.act_on_files(shell, request).await,
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Cells(request) => cells::act(&self.core, &self.health.config, request).await,
@@ -316,6 +318,8 @@ const fn time_limit(request: &AdminRequest) -> Duration {
             | AdminRequest::Keys(_)
             | AdminRequest::Cells(_)
             | AdminRequest::Bot(_)
+            | AdminRequest::Secrets(_)
+            | AdminRequest::Account { change: iris_admin::messages::AccountChange::Erase { .. }, .. }
             | AdminRequest::Files(_)
             | AdminRequest::TakeOver { .. }
     ) {

@@ -13,6 +13,7 @@ pub mod finding;
 mod places;
 mod provider;
 mod running;
+mod secrets;
 mod served;
 mod traces;
 mod verify;
@@ -81,5 +82,12 @@ pub fn examine(examination: &Examination, on_wait: impl FnOnce(&Path)) -> Result
         findings.extend(files::verify(examination, &findings));
     }
     running::add_problems(&mut findings, config, places.is_running);
+    // An edge has no socket for `iris admin`. And the search would keep the operator of a failing server waiting.
+    if places.is_running
+        && !config.storage.is_absent()
+        && findings.iter().all(|one| one.verdict != Verdict::Bad)
+    {
+        findings.extend(secrets::check(config, &examination.arguments));
+    }
     Ok(findings)
 }

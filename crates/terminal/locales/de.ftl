@@ -122,6 +122,7 @@ change-role = {part-by} {part-whom} neu eingestuft: {role}
 change-policy = {part-by} geändert, was die Gruppe erlaubt
 change-webhook-added = {part-by} den Webhook „{$name}“ hinzugefügt
 change-webhook-removed = {part-by} den Webhook „{$name}“ entfernt
+change-webhook-removed-by-operator = Die Verwaltung hat den Webhook „{$name}“ entfernt
 webhook-label = {$name} · Webhook · nicht Ende-zu-Ende-verschlüsselt
 webhook-short = Webhook {$name}
 webhooks = Webhooks

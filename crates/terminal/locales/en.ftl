@@ -117,6 +117,7 @@ change-role = {part-by} made {part-whom} {role}
 change-policy = {part-by} changed what the group allows
 change-webhook-added = {part-by} added the webhook “{$name}”
 change-webhook-removed = {part-by} removed the webhook “{$name}”
+change-webhook-removed-by-operator = An administrator removed the webhook “{$name}”
 webhook-label = {$name} · webhook · not end-to-end encrypted
 webhook-short = Webhook {$name}
 webhooks = Webhooks

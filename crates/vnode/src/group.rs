@@ -1,7 +1,7 @@
 //! State of a group in memory: its settings, and all current, former and invited members.
 //!
 //! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16; tagged
-//! field 1: seconds of the timer, 2: [webhooks](crate::stored_hook). [`Member`]:
+//! field 1: seconds of the timer, 2: [webhooks](crate::stored_hook), 3: the tenure of each, 1. [`Member`]:
 //! membership 1 (0: gone, 1 to 3: the role, 4: invited), since seq, receipt markers (delivered, read), number of
 //! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created).
 
@@ -18,11 +18,13 @@ use crate::codec::{
     Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_timer, put_varint, take_timer,
 };
 use crate::conversation::KeyLogEnd;
-use crate::stored_hook::StoredHook;
+use crate::stored_hook::{StoredHook, Tenure};
 use crate::token_bucket::TokenBucket;
 
 /// Tag of [`GroupInfo::hooks`] in a group's row.
 const TAG_HOOKS: u64 = 2;
+/// Tag of the tenures of these webhooks.
+const TAG_TENURES: u64 = 3;
 /// Tag of [`Member::key_log_end`] in a member's row.
 const TAG_KEY_LOG_END: u64 = 1;
 
@@ -195,6 +197,10 @@ impl GroupInfo {
             self.hooks.iter().for_each(|hook| hook.put(&mut field));
             put_tagged(&mut bytes, TAG_HOOKS, &field);
         }
+        if self.hooks.iter().any(|hook| hook.tenure != Tenure::Unrecorded) {
+            let field: Vec<u8> = self.hooks.iter().map(|hook| hook.tenure as u8).collect();
+            put_tagged(&mut bytes, TAG_TENURES, &field);
+        }
         Bytes::from(bytes)
     }
 
@@ -211,7 +217,13 @@ impl GroupInfo {
         let request = reader.array()?;
         let mut fields = reader.tagged();
         let timer = take_timer(&mut fields)?;
-        let hooks = fields.take(TAG_HOOKS)?.map(StoredHook::read_all).transpose()?.unwrap_or_default();
+        let mut hooks = fields.take(TAG_HOOKS)?.map(StoredHook::read_all).transpose()?.unwrap_or_default();
+        if let Some(mut field) = fields.take(TAG_TENURES)? {
+            for hook in &mut hooks {
+                hook.tenure = Tenure::read_number(&mut field)?;
+            }
+            field.end()?;
+        }
         fields.end()?;
         Ok(Self { title, description, policy, created_at, request, timer, hooks })
     }

@@ -1,9 +1,12 @@
 //! Incoming webhooks of a group: their list, its changes, and the notices that they post.
 
+mod operator;
+
 use iris_server_limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::hook::{ChangeHook, Hook, HookChange, HookHash, HookRefusal, notice_author};
 use iris_types::{Body, ConversationId, ErrorCode, HookName, MessageId, Monotonic, Role, Timestamp, UserId};
 
+pub use self::operator::{HookAction, HookCall, HookDetails, details, remove, take_over};
 use crate::ChunkNumber;
 use crate::attributes::stamp;
 use crate::change_group::{DecidedChange, Decision};
@@ -16,7 +19,7 @@ use crate::rows::MessageRow;
 use crate::send_message::{
     DedupLookup, IdCheck, append, check_device, check_id, compare_id, must_look_up_previous,
 };
-use crate::stored_hook::StoredHook;
+use crate::stored_hook::{StoredHook, Tenure};
 use crate::token_bucket::Rate;
 
 const POSTS: Rate = Rate { per_minute: HOOK_POSTS_PER_MINUTE, burst: HOOK_POSTS_PER_MINUTE };
@@ -50,7 +53,7 @@ pub fn list(conversation: &Conversation, user: &UserId) -> Result<Vec<Hook>, Err
     Ok(group.info.hooks.iter().map(|stored| stored.hook.clone()).collect())
 }
 
-/// Decides the request of `user` to add or remove a webhook. Unless `may_add` is set, webhooks can only be removed.
+/// Decides the request of `user` to add or remove a webhook. A new one gets `tenure`. Without that, webhooks can only be removed.
 ///
 /// # Errors
 /// [`HookRefusal`] if an admin cannot add the webhook. It may be sent once [`Conversation::last_change`] is committed.
@@ -58,7 +61,7 @@ pub fn change(
     conversation: &mut Conversation,
     user: &UserId,
     request: &ChangeHook,
-    may_add: bool,
+    tenure: Option<Tenure>,
     lookups: &DedupLookup,
     (now, chunk): (Timestamp, ChunkNumber),
 ) -> Result<Decision, HookRefusal> {
@@ -90,7 +93,7 @@ pub fn change(
             let removed = group.info.hooks.remove(place);
             group.hook_posts.remove(&removed.hash);
         }
-        (Some(_), _) if !may_add => return Err(HookRefusal::Off),
+        (Some(_), _) if tenure.is_none() => return Err(HookRefusal::Off),
         // A new leading tab repeats the request with the same secret, but with another id.
         (Some(hash), Some(_)) if find(group, hash).is_some_and(|hook| hook.name == request.name) => {
             return Ok(Decision::Nothing { after });
@@ -104,10 +107,8 @@ pub fn change(
             return Ok(Decision::Refused { code: ErrorCode::InvalidGroup, after });
         }
         (Some(hash), None) => {
-            group
-                .info
-                .hooks
-                .push(StoredHook { hook: Hook::new(request.name.clone(), user.clone(), now), hash });
+            let hook = Hook::new(request.name.clone(), user.clone(), now);
+            group.info.hooks.push(StoredHook { hook, hash, tenure: tenure.unwrap_or_default() });
         }
     }
     let events = vec![Event::Group { group: id, info: group.info.encode() }];

@@ -1,8 +1,8 @@
-//! A webhook in the row of its group. Layout: name, admin, added-at, hash 32.
+//! A webhook in the row of its group. Layout: name, admin, added-at, hash 32. Its [`Tenure`] is in a field of its own.
 
 use bytes::BufMut;
-use iris_types::HookName;
 use iris_types::hook::{Hook, HookHash};
+use iris_types::{Format, HookName};
 
 use crate::codec::{Malformed, Reader, put_date, put_name};
 
@@ -11,6 +11,30 @@ use crate::codec::{Malformed, Reader, put_date, put_name};
 pub struct StoredHook {
     pub hook: Hook,
     pub hash: HookHash,
+    pub tenure: Tenure,
+}
+
+/// The first format in which webhooks and API keys record that they are a person's, and in which operators can look them up.
+pub const TENURES: Format = Format(3);
+
+/// The tie of a webhook or an API key to the person who has made it, and who therefore knows its secret.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tenure {
+    /// It was made when secrets still outlived their maker, so nothing ends it unasked.
+    #[default]
+    Unrecorded = 0,
+    /// It ends with the erasure of its maker.
+    Personal = 1,
+    /// An administrator has decided that it stays.
+    TakenOver = 2,
+}
+
+impl Tenure {
+    pub(crate) fn read_number(reader: &mut Reader) -> Result<Self, Malformed> {
+        let number = reader.u8()?;
+        let all = [Self::Unrecorded, Self::Personal, Self::TakenOver];
+        all.into_iter().find(|tenure| *tenure as u8 == number).ok_or(reader.malformed())
+    }
 }
 
 impl StoredHook {
@@ -28,7 +52,7 @@ impl StoredHook {
             let length = field.u8()?;
             let name = HookName::from_bytes(&field.bytes(length.into())?).map_err(|_| field.malformed())?;
             let hook = Hook::new(name, field.user()?, field.date()?);
-            hooks.push(Self { hook, hash: HookHash(field.array()?) });
+            hooks.push(Self { hook, hash: HookHash(field.array()?), tenure: Tenure::Unrecorded });
         }
         Ok(hooks)
     }

@@ -10,7 +10,7 @@ use iris_types::{
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
-use iris_vnode::hooks::Post;
+use iris_vnode::hooks::{HookCall, Post};
 use iris_vnode::revocation::{Revocation, Revoked};
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -87,6 +87,8 @@ pub enum GroupCommand {
     /// Removes a webhook again, because a restore has undone its removal. It needs no format, because the backup may be from
     /// before an upgrade, and then has no webhooks.
     RevokeHook { group: ConversationId, hash: HookHash },
+    /// Reads or changes the webhooks of a group, whoever the user is.
+    Hooks(HookCall),
 }
 
 impl AdminCommand {
@@ -125,6 +127,7 @@ impl AdminCommand {
                 GroupCommand::HandOver { group, id, successor }
             }
             AccountCall::PostNotice { post } => GroupCommand::Post(Box::new(post)),
+            AccountCall::Hooks(call) => GroupCommand::Hooks(call),
             // No user's vnode checks the role for this call.
             call @ AccountCall::InCell { .. } => return Self::Account { user, call: Box::new(call) },
             _ => return Self::Account { user, call: Box::new(call) },
@@ -159,6 +162,7 @@ impl AdminCommand {
                 ..
             } => iris_vnode::files::SEALS,
             Self::Groups { command: GroupCommand::Post(_), .. } => iris_types::Format::HOOKS,
+            Self::Groups { command: GroupCommand::Hooks(_), .. } => iris_vnode::stored_hook::TENURES,
             _ => iris_types::Format::FIRST,
         }
     }
@@ -191,6 +195,7 @@ impl AdminCommand {
                 ..
             } => vnodes.of_group(*group),
             Self::Groups { command: GroupCommand::Post(post), .. } => vnodes.of_group(post.group),
+            Self::Groups { command: GroupCommand::Hooks(call), .. } => vnodes.of_group(call.group),
             Self::Groups { command: GroupCommand::Scan { from }, .. } => from.home(vnodes),
             Self::Groups {
                 command: GroupCommand::ScanFiles { from } | GroupCommand::ScanFileRows { from },

@@ -2,6 +2,7 @@
 
 use axum::Json;
 use iris_admin::secret::Secret;
+use iris_admin::secrets::{self, Occasion};
 use iris_admin::users;
 use iris_server_limits::RECOVERY_LINK_MS;
 use iris_types::keys::RevocationCause;
@@ -28,6 +29,12 @@ pub(super) struct DeviceBody {
     device: String,
     /// A device counts as lost unless the caller says otherwise.
     lost: Option<bool>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct SuspensionBody {
+    #[serde(default)]
+    end_secrets: bool,
 }
 
 #[derive(Serialize)]
@@ -65,8 +72,15 @@ pub(super) async fn set_role(
 }
 
 /// Suspends a user. If the user cannot leave all groups, the request fails, and can be repeated.
-pub(super) async fn suspend(admin: Admin, Target(target): Target) -> Result<Json<Suspended>, Problem> {
+pub(super) async fn suspend(
+    admin: Admin,
+    Target(target): Target,
+    Body(body): Body<SuspensionBody>,
+) -> Result<Json<Suspended>, Problem> {
     let groups_left = users::suspend(&admin, &target).await?.groups_left;
+    if body.end_secrets {
+        secrets::end_all(&admin, &target, Occasion::Request).await?;
+    }
     Ok(Json(Suspended { groups_left }))
 }
 

@@ -18,6 +18,7 @@ mod organisation;
 mod quarantine;
 pub(super) mod report;
 mod salvage;
+mod secrets;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -45,6 +46,9 @@ pub(crate) enum Admin {
     /// Make bots, and give and revoke their API keys
     #[command(subcommand)]
     Bot(bot::Bot),
+    /// List webhooks and API keys with their makers, end them, or keep those of somebody who has left
+    #[command(subcommand)]
+    Secrets(secrets::Secrets),
     /// Show the room that users' files take, remove files, or move them to another store
     #[command(subcommand)]
     Files(files::Files),
@@ -208,6 +212,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Accounts(command) => accounts::run(command),
         Admin::Bot(command) => bot::run(command),
+        Admin::Secrets(command) => secrets::run(command),
         Admin::Files(command) => files::run(command),
         Admin::Audit(arguments) => audit::run(arguments),
         Admin::Organisation(command) => organisation::run(command),

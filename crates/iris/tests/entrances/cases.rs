@@ -45,7 +45,7 @@ impl Case {
 }
 
 pub(super) fn cases() -> Vec<Case> {
-    [accounts(), withdrawals(), bots(), organisation()].into_iter().flatten().collect()
+    [accounts(), withdrawals(), bots(), secrets(), organisation()].into_iter().flatten().collect()
 }
 
 fn accounts() -> Vec<Case> {
@@ -144,6 +144,34 @@ fn bots() -> Vec<Case> {
             "release {user} done",
             json!({"/account/managed_by": null, "/is_listed": true, "/session": false, "/new_token": true}),
         ),
+    ]
+}
+
+fn secrets() -> Vec<Case> {
+    let hook = json!({"group": "{group}", "webhook": "CI"});
+    let ended = json!({"/secrets": [], "/audit": ["remove-webhook {group} CI done", "suspend {user} done"]});
+    let suspension = Case::new(
+        Start::WithWebhook,
+        "suspend --user {user} --end-secrets",
+        "suspend",
+        json!({"end_secrets": true}),
+    );
+    vec![
+        Case { expected: ended, ..suspension },
+        Case::new(
+            Start::WithWebhook,
+            "secrets end --group {group} --webhook CI",
+            "secrets/end",
+            hook.clone(),
+        )
+        .expect("remove-webhook {group} CI done", json!({"/secrets": []})),
+        Case::new(
+            Start::WebhookLeftBehind,
+            "secrets take-over --group {group} --webhook CI",
+            "secrets/take-over",
+            hook,
+        )
+        .expect("keep-webhook {group} CI done", json!({"/secrets/0/taken_over": true})),
     ]
 }
 

@@ -34,6 +34,7 @@ const COMMANDS_WITHOUT_CASE: &[&str] = &[
     "quarantine",
     "salvage",
     "schema",
+    "secrets list",
     "status",
     "take-over",
 ];
@@ -51,6 +52,7 @@ const ROUTES_WITHOUT_CASE: &[&str] = &[
     "POST /api/v1/admin/invite/preview",
     "POST /api/v1/admin/invite/replace",
     "POST /api/v1/admin/overview",
+    "POST /api/v1/admin/secrets",
     "POST /api/v1/admin/settings",
     "POST /api/v1/admin/user",
     "POST /api/v1/admin/users",

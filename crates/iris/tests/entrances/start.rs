@@ -35,6 +35,10 @@ pub(super) enum Start {
     InOwnerlessGroup,
     /// The user has sent a file.
     WithFile,
+    /// The user has added the webhook "CI" to a group.
+    WithWebhook,
+    /// The user has done that, and has been suspended.
+    WebhookLeftBehind,
 }
 
 /// The user of one case and one entrance.
@@ -136,6 +140,16 @@ fn bring_to(start: Start, site: &mut Site, subject: &mut Subject) {
             world.server.plain_chat(&user, DEVICE);
             let mut owner = world.server.plain_chat(FORMER_OWNER, DEVICE);
             subject.group = Some(create_group(&mut owner, &[WITNESS, &user]));
+        }
+        Start::WithWebhook => {
+            let mut admin = world.server.plain_chat(&user, DEVICE);
+            let group = create_group(&mut admin, &[WITNESS]);
+            crate::hooks::add_hook(&mut admin, &json!({"group": group}), "CI");
+            subject.group = Some(group);
+        }
+        Start::WebhookLeftBehind => {
+            bring_to(Start::WithWebhook, site, subject);
+            site.world.admin(&format!("suspend --user {user}"));
         }
         Start::WithFile => {
             let path = world.folder.path().join("plan.txt");

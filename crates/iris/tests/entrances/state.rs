@@ -37,6 +37,7 @@ pub(super) fn read(site: &mut Site, subject: &Subject, before: &Before) -> Value
         "is_found": finds(site, subject, &account["name"]),
         "account": account,
         "keys": keys,
+        "secrets": read("secrets")["secrets"],
         "files": read("files")["total"]["files"],
         "names_organisation": organisation["name"] == subject.user,
         "audit": new_entries(site, subject, before),

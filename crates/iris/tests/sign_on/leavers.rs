@@ -111,3 +111,20 @@ fn link_of_an_administrator_who_has_left_opens_nothing() {
     assert_eq!(site.browser().use_link(&of_leaver), refused("invalid_link"));
     assert_eq!(site.browser().use_link(&of_other), Ok(()));
 }
+
+#[test]
+fn key_of_a_leaver_who_never_comes_again_is_listed_after_thirty_days() {
+    let mut site = Site::start("create = true\nadmins = 'iris-admins'");
+    let mut anna = site.browser();
+    anna.sign_in(&json!({"sub": "anna", "preferred_username": "anna", "groups": ["iris-admins"]})).unwrap();
+    anna.post("admin/bots/create", json!({"target": "ci", "name": "CI", "scopes": ["chat"]})).unwrap();
+    for (days, count) in [(29, 0), (31, 1)] {
+        site.restart_at(days * 24);
+        let listed = site.command("admin secrets list --left-behind");
+        assert_eq!(
+            listed.matches("made by anna, for whom the provider no longer vouches").count(),
+            count,
+            "{listed}"
+        );
+    }
+}

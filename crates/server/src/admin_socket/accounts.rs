@@ -92,7 +92,13 @@ impl AdminSocket {
              note: sent files stay with their messages; `iris admin files remove --user {user}` removes them"
         );
         match users::erase(shell, user, is_urgent).await {
-            Ok(()) => Ok(self.recorded(text).await),
+            Ok(ended) => Ok(self.recorded(text + &super::secrets::lines_of(&ended)).await),
+            Err(failure @ (Failure::SecretsLeft(_) | Failure::TokensLeft)) => {
+                let text = self.recorded(text).await;
+                Err(anyhow!(
+                    "{text}\n  but webhooks, API keys or their tokens may be left: repeat the command: {failure}"
+                ))
+            }
             Err(Failure::Unfinished(refusal)) => {
                 let text = self.recorded(text).await;
                 Err(anyhow!(

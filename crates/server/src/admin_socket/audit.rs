@@ -34,6 +34,7 @@ fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::RevokeDevice { .. }
         | AdminRequest::RetireDevice { .. }
         | AdminRequest::Bot(_)
+        | AdminRequest::Secrets(_)
         | AdminRequest::Organisation(_) => return None,
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::TakeOver { confirmed: true } => Action::new("take-over"),

@@ -9,6 +9,8 @@ use crate::tls::certificate::RENEW;
 const SEE_SCHEDULE: &str =
     "a running server does this by itself; if it fails, its log says why and what helps";
 const SEE_RENEWAL: &str = "a running server gets one by itself; if that fails, its log says why: remove the cause, then send it SIGHUP";
+const END_SECRETS: &str =
+    "replace each, and end it with `iris admin secrets end`; or keep it with `iris admin secrets take-over`";
 const KEEP_FORMER_ADDRESS: &str = "keep the former address working, and ask them to open it, to follow its steps to the \
                                    new one, and then to sign out there";
 
@@ -53,6 +55,8 @@ pub(crate) enum Advice {
     SeeRenewal,
     /// Tried in `crates/iris/tests/address.rs::former_address_is_served_until_its_people_have_moved`.
     KeepFormerAddress,
+    /// Tried in `crates/iris/tests/leavers.rs::suspension_names_secrets_and_erasure_ends_those_that_nobody_has_taken_over`.
+    EndSecrets,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::missing_directory_is_reported_everywhere_until_it_is_made`.
     MakeBackupDirectory,
     /// Tried in `crates/iris/tests/scheduled_backups.rs::damaged_backup_fails_its_check_until_the_directory_is_replaced`.
@@ -236,6 +240,7 @@ impl fmt::Display for Advice {
                 f.write_str("run `pg_amcheck --install-missing` on the database as its superuser")
             }
             Self::KeepFormerAddress => f.write_str(KEEP_FORMER_ADDRESS),
+            Self::EndSecrets => f.write_str(END_SECRETS),
             Self::StopServer => f.write_str("stop the server to verify its data"),
             Self::StartServer => f.write_str("start the server: it repairs this by itself"),
             Self::RepairFiles { arguments } => write!(

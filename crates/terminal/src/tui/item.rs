@@ -42,6 +42,9 @@ pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
             match &change {
                 HookChange::Added(_) => t!("change-webhook-added", by = item.from, own = own, name = name),
                 HookChange::Notice(_, text) => format!("{}: {text}", t!("webhook-short", name = name)),
+                _ if item.from.as_str() == iris_types::hook::NOTICE_AUTHOR => {
+                    t!("change-webhook-removed-by-operator", name = name)
+                }
                 _ => t!("change-webhook-removed", by = item.from, own = own, name = name),
             }
         }

@@ -8,6 +8,7 @@ use std::fmt;
 use iris_types::{DeviceId, Timestamp, UserId};
 
 use super::state::{DisplayName, SecretHash};
+use crate::stored_hook::Tenure;
 
 /// The part of an account that only a bot has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +36,15 @@ pub struct KeyDetails {
     pub expires_at: Option<Timestamp>,
     pub used_at: Option<Timestamp>,
     pub revoked_at: Option<Timestamp>,
+}
+
+/// The origin of an API key. Keys from before format 3 have none.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyMaker {
+    pub key: KeyId,
+    /// `None` for a command on the server.
+    pub user: Option<UserId>,
+    pub tenure: Tenure,
 }
 
 /// A key that an operator asks for. The fields are those of [`ApiKey`] and [`KeyDetails`].
@@ -123,6 +133,10 @@ pub enum BotCall {
     /// Hands a standard user to `bot`, or takes the user from any bot. The caller has checked that `bot` is one.
     SetManager {
         bot: Option<UserId>,
+    },
+    /// Records who has made a key, or that it is taken over.
+    SetKeyMaker {
+        maker: KeyMaker,
     },
     /// Revokes the tokens that a revoked key of `bot` has got for this user. `token` is their id.
     RevokeKeyTokens {

@@ -21,9 +21,11 @@ use super::role::Role;
 use super::sign_on::{RefreshToken, SignOnStatus};
 use super::sign_on_call::SignOnCall;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
-use super::summary::Summary;
+use super::summary::{Standing, Summary};
 use super::token_session::{PresentedToken, UNLOCK_ONLY};
+use crate::hooks::{HookCall, HookDetails};
 use crate::rows::FileRow;
+use crate::stored_hook::TENURES;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,6 +168,12 @@ pub enum AccountCall {
     Index { manager: Option<UserId> },
     /// Reads the rights of a token's holder. With `session_for`, that device gets a token session, or keeps it for longer.
     UseToken { token: PresentedToken, session_for: Option<DeviceId> },
+    /// Reads or changes the webhooks of a group. The call may be addressed to any user.
+    Hooks(HookCall),
+    /// Lists the groups in one page of the user's conversations, also those that the user has left.
+    ListGroupsEver { after: Option<ConversationId> },
+    /// Reads if the user is still with the organisation.
+    ReadStanding,
 }
 
 /// A user's change of the own credentials.
@@ -289,6 +297,12 @@ pub enum AccountAnswer {
         next: Option<GroupCursor>,
     },
     Group(GroupOverview),
+    /// The title and the webhooks of a group.
+    Hooks {
+        title: iris_types::GroupTitle,
+        hooks: Vec<HookDetails>,
+    },
+    Standing(Standing),
     /// Files that a scan has found. `next` continues it.
     Files {
         files: Vec<ListedFile>,
@@ -337,6 +351,10 @@ impl AccountCall {
                 Format::NAME_CHANGES
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
+            Self::Hooks(_)
+            | Self::ListGroupsEver { .. }
+            | Self::ReadStanding
+            | Self::Bot(BotCall::SetKeyMaker { .. }) => TENURES,
             Self::Bot(_)
             | Self::AsManager { .. }
             | Self::Index { .. }
@@ -402,6 +420,9 @@ impl AccountCall {
                 | Self::File { .. }
                 | Self::ReadGroup { .. }
                 | Self::HandOverGroup { .. }
+                | Self::Hooks(_)
+                | Self::ListGroupsEver { .. }
+                | Self::ReadStanding
                 | Self::Erase { .. }
                 | Self::Unlist { .. }
                 | Self::Record { .. }
@@ -416,6 +437,8 @@ impl AccountCall {
         !matches!(
             self,
             Self::ReadProfile
+                | Self::ListGroupsEver { .. }
+                | Self::ReadStanding
                 | Self::ReadSummary
                 | Self::Index { .. }
                 // No bot manages an owner.

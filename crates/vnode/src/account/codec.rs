@@ -5,7 +5,7 @@
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
 //!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1;
-//!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1
+//!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1; 20: makers of API keys
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -17,7 +17,7 @@
 //!
 //! A list follows its count, and an optional value follows a flag. A call or an answer is a byte for its kind, and
 //! then its fields in the order of their declaration. A profile ends with tagged 1: bot 1. A summary ends with tagged
-//! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1; 17: optional issuer.
+//! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1; 17: optional issuer; 18: makers of API keys.
 
 use bytes::{BufMut, Bytes};
 use iris_types::files::StoredFile;
@@ -36,7 +36,7 @@ use super::state::{
     Account, Credential, DisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,
     Session,
 };
-use super::summary::{DeviceDetails, SessionDates, Summary};
+use super::summary::{DeviceDetails, SessionDates, Standing, Summary};
 use super::token_session::PresentedToken;
 use crate::codec::{Malformed, Reader, TaggedFields, put_date, put_name, put_sized, put_tagged, put_varint};
 use crate::rows::{FileRow, Seal};
@@ -181,7 +181,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
     tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot, sign_on, is_unlock_only,
-    is_made_by_token);
+    is_made_by_token, key_makers);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -193,7 +193,7 @@ record!(PresentedToken: id, issued_at, device);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
 record!(Summary:
     name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, link_maker, last_seen,
-    devices; tagged api_keys, managed_by, is_unlisted, is_opened_by_bot, issuer);
+    devices; tagged api_keys, managed_by, is_unlisted, is_opened_by_bot, issuer, key_makers);
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
@@ -213,6 +213,7 @@ variants!(CredentialChange:
     1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap },
     5 SetUnlockPassword { hash, wrap });
 variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
+variants!(Standing: 1 Active, 2 Suspended, 3 Left);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
 variants!(FileCall: 1 Check, 2 Seal(seal), 3 Remove);
 variants!(AccountCall:
@@ -279,7 +280,10 @@ variants!(AccountCall:
     83 AsManager { bot, call },
     84 Index { manager },
     91 SignOn(call),
-    130 UseToken { token, session_for }
+    130 UseToken { token, session_for },
+    131 Hooks(call),
+    132 ListGroupsEver { after },
+    133 ReadStanding
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -310,7 +314,9 @@ variants!(AccountAnswer:
     82 Cells { count },
     83 Key { name, key },
     92 SignOn(status),
-    93 LeaverCheck { status, refresh_token }
+    93 LeaverCheck { status, refresh_token },
+    131 Hooks { title, hooks },
+    133 Standing(standing)
 );
 variants!(AccountRefusal:
     1 InvalidLink,
@@ -362,6 +368,7 @@ impl AccountAnswer {
                 put_unless_default(&mut bytes, 3, &summary.is_unlisted);
                 put_unless_default(&mut bytes, 4, &summary.is_opened_by_bot);
                 put_unless_default(&mut bytes, 17, &summary.issuer);
+                put_unless_default(&mut bytes, 18, &summary.key_makers);
             }
             _ => {}
         }
@@ -384,6 +391,7 @@ impl AccountAnswer {
                 summary.is_unlisted = read_or_default(&mut tagged, 3)?;
                 summary.is_opened_by_bot = read_or_default(&mut tagged, 4)?;
                 summary.issuer = read_or_default(&mut tagged, 17)?;
+                summary.key_makers = read_or_default(&mut tagged, 18)?;
             }
             _ => {}
         }
@@ -415,6 +423,7 @@ impl Account {
         put_unless_default(&mut bytes, 17, &self.sign_on);
         put_unless_default(&mut bytes, 18, &self.is_unlock_only);
         put_unless_default(&mut bytes, 19, &self.is_made_by_token);
+        put_unless_default(&mut bytes, 20, &self.key_makers);
         bytes.into()
     }
 
@@ -445,6 +454,7 @@ impl Account {
         account.sign_on = read_or_default(&mut tagged, 17)?;
         account.is_unlock_only = read_or_default(&mut tagged, 18)?;
         account.is_made_by_token = read_or_default(&mut tagged, 19)?;
+        account.key_makers = read_or_default(&mut tagged, 20)?;
         tagged.end()?;
         Ok(account)
     }

@@ -25,6 +25,7 @@ use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use super::call::{AccountAnswer, AccountCall, NewSession};
 use super::refusal::AccountRefusal;
 use super::state::{Account, Credential, DisplayName, Link, LinkMaker, SecretHash, Session};
+use super::summary::Standing;
 use super::withdraw::{Changes, account_event, check_use, end_sessions};
 use crate::revocation::{Revocation, Revoked};
 use crate::{ChunkNumber, Times, UserState, attach, revoke_tokens};
@@ -134,6 +135,7 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
         AccountCall::SetRole { role } => deciding.set_role(role).map(done),
         AccountCall::ReadSummary => deciding.summary(),
         AccountCall::UseToken { token, session_for } => deciding.use_token(&token, session_for),
+        AccountCall::ReadStanding => Ok(AccountAnswer::Standing(Standing::of(state, deciding.now))),
         AccountCall::Bot(call) => deciding.bot_call(call),
         AccountCall::AsManager { bot, call } => deciding.manager_call(bot, call),
         // The worker carries out all other calls, because they are not about the account alone.

@@ -3,13 +3,14 @@
 use std::ops::{Bound, Range};
 
 use bytes::Bytes;
-use iris_server_limits::GROUP_SCAN_ROWS_MAX;
+use iris_server_limits::{GROUP_SCAN_ROWS_MAX, LIST_SCAN_ROWS_MAX};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::placement::VnodeCount;
-use iris_types::{ConversationId, GroupTitle, Role, UserId, VnodeId};
+use iris_types::{ConversationId, ConversationTitle, GroupTitle, Role, UserId, VnodeId};
 
 use super::call::AccountAnswer;
 use crate::page::Row;
+use crate::rows::{ConversationListRow, ListRowKind};
 use crate::{Group, Malformed, rows};
 
 /// Position in the search through all groups. The default is the beginning.
@@ -69,6 +70,27 @@ impl GroupCursor {
         };
         Ok(AccountAnswer::GroupIds { groups, next })
     }
+}
+
+/// Returns the groups among `found`, the first rows of a user's conversation list. Those that the user has left are among them.
+///
+/// # Errors
+/// [`Malformed`].
+pub fn groups_ever(found: &[Row]) -> Result<AccountAnswer, Malformed> {
+    let mut groups = Vec::new();
+    let mut last = None;
+    for (key, value) in found.iter().take(LIST_SCAN_ROWS_MAX) {
+        let (_, conversation, kind) = rows::split_list_key(key).ok_or(Malformed("conversation list key"))?;
+        // This is the first row of its conversation, so the other row of the last one can be skipped.
+        if kind == ListRowKind::LastMessage
+            && matches!(ConversationListRow::decode(value.clone())?.with, ConversationTitle::Group(_))
+        {
+            groups.push(conversation);
+        }
+        last = Some(conversation);
+    }
+    let next = last.filter(|_| found.len() >= LIST_SCAN_ROWS_MAX);
+    Ok(AccountAnswer::Groups { groups, others: Vec::new(), next })
 }
 
 impl GroupOverview {

@@ -44,8 +44,8 @@ mod words;
 
 pub use audit::{AuditEntry, AuditId, AuditText, Outcome};
 pub use bot::{
-    ApiKey, Bot, BotCall, InvalidKeyId, InvalidScope, KeyDetails, KeyId, Manager, ManagerCall, NewKey, Scope,
-    Scopes,
+    ApiKey, Bot, BotCall, InvalidKeyId, InvalidScope, KeyDetails, KeyId, KeyMaker, Manager, ManagerCall,
+    NewKey, Scope, Scopes,
 };
 pub use call::{AccountAnswer, AccountCall, CredentialChange, NewSession};
 pub use cell_call::{CellCall, CellRow};
@@ -54,7 +54,7 @@ pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
 pub(crate) use erase::erase;
 pub use files::{FileCall, FileCursor, ListedFile};
-pub use groups::{GroupCursor, GroupOverview};
+pub use groups::{GroupCursor, GroupOverview, groups_ever};
 pub use notifications::{
     Audience, Mention, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
@@ -70,7 +70,7 @@ pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
     PasswordHash, SecretHash, Session, Subscription,
 };
-pub use summary::{DeviceDetails, SessionDates, Summary};
+pub use summary::{DeviceDetails, SessionDates, Standing, Summary};
 pub use token_session::{PresentedToken, UNLOCK_ONLY};
 pub use weights::{UserCursor, Weights};
 pub(crate) use withdraw::account_event;

@@ -9,7 +9,7 @@ use iris_server_limits::{
 };
 use iris_types::{DeviceId, Timestamp, UserId, hidden_text};
 
-use super::bot::{ApiKey, Bot, Manager};
+use super::bot::{ApiKey, Bot, KeyMaker, Manager};
 use super::recovery::Recovery;
 use super::role::Role;
 use super::sign_on::SignOn;
@@ -56,6 +56,8 @@ pub struct Account {
     pub is_unlock_only: bool,
     /// `true` if the row was made for a token session.
     pub is_made_by_token: bool,
+    /// The origins of a bot's API keys.
+    pub key_makers: Vec<KeyMaker>,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -210,6 +212,7 @@ impl Account {
             sign_on: None,
             is_unlock_only: false,
             is_made_by_token: false,
+            key_makers: Vec::new(),
         }
     }
 
@@ -277,6 +280,7 @@ impl Account {
             + self.invitation.as_ref().map_or(0, Bytes::len)
             + (self.credentials.len() + self.recovery.wraps.len()) * 256
             + self.sessions.len() * 128
+            + self.key_makers.len() * 128
             + self.bot.as_ref().map_or(0, |bot| bot.keys.len() * size_of::<ApiKey>())
             + self.sign_on.as_deref().map_or(0, SignOn::bytes)
             + subscribed

@@ -1,10 +1,12 @@
 //! The facts about a user that administrators see. They contain no hash and no key.
 
+use iris_server_limits::PROVIDER_ABSENCE_MS;
 use iris_types::{DeviceId, DeviceLabel, Timestamp, UserId};
 
 use super::Situation;
-use super::bot::KeyDetails;
+use super::bot::{KeyDetails, KeyMaker};
 use super::role::Role;
+use super::sign_on::SignOn;
 use super::state::{Account, Credential, DisplayName, LinkMaker};
 use crate::UserState;
 
@@ -32,6 +34,30 @@ pub struct Summary {
     pub is_opened_by_bot: bool,
     /// The issuer of the provider to which the account is connected.
     pub issuer: Option<String>,
+    pub key_makers: Vec<KeyMaker>,
+}
+
+/// The relation of a user who is not erased to the organisation. It decides if the user's webhooks and API keys are left behind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    Active,
+    Suspended,
+    /// The user's provider has refused the user, or has not vouched for the user for a long time. Iris asks it only when the user
+    /// comes, and a leaver may never come again.
+    Left,
+}
+
+impl Standing {
+    pub(super) fn of(state: &UserState, now: Timestamp) -> Self {
+        let has_left = |sign_on: &SignOn| {
+            sign_on.has_left || now.millis_since(sign_on.confirmed_at) > PROVIDER_ABSENCE_MS
+        };
+        match state.account.as_deref() {
+            Some(account) if account.is_suspended => Self::Suspended,
+            Some(account) if account.sign_on.as_deref().is_some_and(has_left) => Self::Left,
+            _ => Self::Active,
+        }
+    }
 }
 
 /// A registered device in a [`Summary`].
@@ -92,6 +118,7 @@ impl Summary {
             is_unlisted: !account.is_listed(),
             is_opened_by_bot: account.is_opened_by_bot,
             issuer: account.sign_on.as_ref().map(|sign_on| sign_on.id.issuer.clone()),
+            key_makers: account.key_makers.clone(),
         })
     }
 }

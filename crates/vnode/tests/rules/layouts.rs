@@ -7,7 +7,7 @@ use iris_vnode::codec::put_tagged;
 use iris_vnode::devices::Cursors;
 use iris_vnode::group::{GroupInfo, LastSent, Member};
 use iris_vnode::rows::{PendingWork, UnsentReceipts};
-use iris_vnode::stored_hook::StoredHook;
+use iris_vnode::stored_hook::{StoredHook, TENURES, Tenure};
 use iris_vnode::{
     Devices, Event, Forward, RevokedDevices, StoredItem, UserConversation, item, rows, settings,
 };
@@ -30,10 +30,19 @@ fn recipient_of_an_entry_is_read_from_the_beginning_of_its_forward() {
     }
 }
 
+fn tenure_events() -> Vec<Event> {
+    let mut info = info_with_hooks();
+    info.hooks[0].tenure = Tenure::TakenOver;
+    info.hooks[1].tenure = Tenure::Personal;
+    assert_eq!(GroupInfo::decode(info.encode()).as_ref(), Ok(&info));
+    vec![Event::Group { group: GROUP, info: info.encode() }, crate::accounts::bots::sample_with_maker()]
+}
+
 fn info_with_hooks() -> GroupInfo {
     let hook = |name| StoredHook {
         hook: Hook::new(HookName::new(name).unwrap(), user("a"), info().created_at),
         hash: HookHash::of(name),
+        tenure: Tenure::Unrecorded,
     };
     GroupInfo {
         timer: Timer::from_seconds(3_600).unwrap(),
@@ -80,6 +89,7 @@ fn stored_layouts_are_unchanged() {
         (iris_vnode::account::UNLOCK_ONLY, "unlock_only_", crate::accounts::tokens::sample_events()),
         (Format::FILES, "files_", file_events()),
         (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),
+        (TENURES, "tenures_", tenure_events()),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];
     for (format, prefix, events) in cases {

@@ -226,6 +226,8 @@ pub(crate) enum ConversationCommand {
     Post(Box<iris_vnode::hooks::Post>),
     /// Removes a webhook again after a restore. Its caller is that of a post.
     RevokeHook(HookHash),
+    /// Reads or changes the webhooks for an operator. Its caller is that of a post.
+    OperateHooks(iris_vnode::hooks::HookCall),
 }
 
 impl ConversationCommand {
@@ -255,6 +257,7 @@ impl ConversationCommand {
             Self::ChangeHook(_) => "change_hook",
             Self::ListHooks => "list_hooks",
             Self::Post(_) => "post_notice",
+            Self::OperateHooks(_) => "operate_hooks",
             // The author of notices is isolated until this command is done.
             Self::RevokeHook(_) => ADMIN,
         }
@@ -274,6 +277,7 @@ impl ConversationCommand {
             | Self::ListHooks
             | Self::Post(_)
             | Self::RevokeHook(_)
+            | Self::OperateHooks(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
@@ -302,6 +306,7 @@ impl ConversationCommand {
                     | Self::Post(_)
                     | Self::RevokeHook(_)
             )
+            || matches!(self, Self::OperateHooks(call) if !matches!(call.action, iris_vnode::hooks::HookAction::Read))
     }
 
     /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, for
@@ -314,6 +319,7 @@ impl ConversationCommand {
             Self::HandOver(id, _) => Some(*id),
             Self::ChangeHook(change) => Some(change.id),
             Self::Post(post) => Some(post.id),
+            Self::OperateHooks(call) => call.id(),
             Self::ReadHistory(_)
             | Self::ListHooks
             | Self::RevokeHook(_)
@@ -383,8 +389,12 @@ impl QueuedCommand {
 
     /// Returns the user who has sent the command. A post comes from no user, so it loads none and has no send quota.
     pub(crate) fn user(&self) -> Option<&UserId> {
-        let is_of_hook =
-            matches!(self.command, ConversationCommand::Post(_) | ConversationCommand::RevokeHook(_));
+        let is_of_hook = matches!(
+            self.command,
+            ConversationCommand::Post(_)
+                | ConversationCommand::RevokeHook(_)
+                | ConversationCommand::OperateHooks(_)
+        );
         (!is_of_hook).then_some(&self.caller.user)
     }
 }

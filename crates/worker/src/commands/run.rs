@@ -41,6 +41,7 @@ use crate::removal::cutoff::cutoff;
 use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
+use crate::requests::hook_call::run_hook_call;
 use crate::requests::hooks::{decide_hook_change, decide_post, revoke_hook, run_list_hooks};
 use crate::requests::read_group::{run_overview, run_read_group};
 use crate::requests::read_history::run_history;
@@ -94,6 +95,9 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
                 prepare_change(vnodes, cx, slot)
             }
             ConversationCommand::Post(_) => prepare_change(vnodes, cx, slot),
+            ConversationCommand::OperateHooks(call) if call.id().is_some() => {
+                prepare_change(vnodes, cx, slot)
+            }
             _ if is_revoked => Readiness::Refused(Refusal::new(ErrorCode::DeviceRevoked)),
             ConversationCommand::PutKeyEvent(put) => {
                 let has_notices = !put.notify.is_empty();
@@ -199,6 +203,9 @@ fn run_conversation_command(
         ConversationCommand::ListHooks => run_list_hooks(vnodes, cx, slot, &caller),
         ConversationCommand::Post(post) => decide_post(vnodes, cx, slot, &caller, &post, &lookups),
         ConversationCommand::RevokeHook(hash) => revoke_hook(vnodes, cx, slot, &caller, hash),
+        ConversationCommand::OperateHooks(call) => {
+            run_hook_call(vnodes, cx, slot, &caller, call.action, &lookups)
+        }
         ConversationCommand::File(command) => run_file_call(vnodes, cx, slot, caller, *command),
         ConversationCommand::CollectFile(collection) => {
             run_collect_file(vnodes, cx, slot, caller, collection)

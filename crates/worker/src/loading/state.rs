@@ -144,6 +144,11 @@ pub(crate) enum Listing {
         manager: Option<UserId>,
         after: Option<UserId>,
     },
+    /// The conversation list of a user, in which groups are looked for.
+    GroupsEver {
+        user: UserId,
+        after: Option<iris_types::ConversationId>,
+    },
     Row(CellRow),
     /// The row that leads from a provider's user to an account.
     ExternalId(iris_vnode::account::ExternalId),

@@ -395,6 +395,10 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::RevokeHook { group, hash } } => {
                 put!(into, &23_u64, user, group, hash)
             }
+            Self::Groups { user, command: GroupCommand::Hooks(call) } => {
+                put!(into, &40_u64, user);
+                put_sized(into, &call.encode());
+            }
         }
     }
 
@@ -445,6 +449,10 @@ impl Field for AdminCommand {
             (22, user) => {
                 let post = Box::new(Post::decode(&reader.sized()?)?);
                 Ok(Self::Groups { user, command: GroupCommand::Post(post) })
+            }
+            (40, user) => {
+                let call = iris_vnode::hooks::HookCall::decode(&reader.sized()?)?;
+                Ok(Self::Groups { user, command: GroupCommand::Hooks(call) })
             }
             (23, user) => Ok(Self::Groups {
                 user,

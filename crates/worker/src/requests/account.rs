@@ -79,6 +79,9 @@ pub(crate) fn run_account_call(
         AccountCall::AddHandleKey { key } => {
             write_rows(vnodes, cx, vnode, id, [Event::Setting(key.to_setting())])
         }
+        AccountCall::ListGroupsEver { after } => {
+            read_listing(vnodes, cx, vnode, id, Listing::GroupsEver { user, after })
+        }
         AccountCall::ReadSettings => read_listing(vnodes, cx, vnode, id, Listing::Settings),
         AccountCall::ReadDirectory { after } => read_listing(vnodes, cx, vnode, id, Listing::Users { after }),
         AccountCall::ReadAudit { before } => read_listing(vnodes, cx, vnode, id, Listing::Audit { before }),

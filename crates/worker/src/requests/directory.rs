@@ -47,6 +47,9 @@ impl Listing {
             Self::Homes(from) => (Table::Users, from.keys()),
             Self::Audit { before } => (Table::Users, AuditId::keys_before(*before)),
             Self::Settings => (Table::Users, Setting::keys()),
+            Self::GroupsEver { user, after } => {
+                (Table::ConversationLists, iris_vnode::rows::list_keys(user, *after))
+            }
             Self::Groups { from, .. } => (Table::Conversations, from.keys()),
             Self::Files { from, .. } => (Table::Files, from.keys()),
         }
@@ -61,6 +64,7 @@ impl Listing {
             Self::Homes(_) => USER_SCAN_ROWS_MAX,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
             Self::Settings => SETTINGS_MAX,
+            Self::GroupsEver { .. } => iris_server_limits::LIST_SCAN_ROWS_MAX,
             Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
             Self::Files { .. } => FILE_SCAN_ROWS_MAX,
         }
@@ -71,6 +75,7 @@ impl Listing {
         let users = |(users, next)| AccountAnswer::Users { users, next };
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
+            Self::GroupsEver { .. } => iris_vnode::account::groups_ever(all)?,
             Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Files { from, count, has_rows } => from.advance(all, *count, *has_rows)?,
             Self::Shard { .. } | Self::Replaced { .. } => users((Shard::list(all)?, None)),

@@ -2,12 +2,13 @@
 
 use iris_types::hook::{ChangeHook, Hook, HookHash, HookRefusal, notice_author};
 use iris_types::request::Answer;
-use iris_types::{ConversationId, ErrorCode, Format, Refusal, Target};
+use iris_types::{ConversationId, ErrorCode, Format, Refusal, Target, Timestamp};
 use iris_vnode::ChunkNumber;
 use iris_vnode::change_group::Decision;
 use iris_vnode::hooks::{self, Post, TooManyPosts};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::send_message::DedupLookup;
+use iris_vnode::stored_hook::{TENURES, Tenure};
 
 use crate::answers::{after_commit, answer_caller, chunk_for_read, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::{conversation_change, conversation_command};
@@ -74,17 +75,15 @@ pub(crate) fn decide_hook_change(
         return cx.defect(NOT_LOADED);
     };
     let removed = hooks::hash_of(conversation, &change.name).filter(|_| change.hash.is_none());
-    let decision =
-        hooks::change(conversation, &caller.user, change, cx.config.limits.has_hooks, lookups, times);
+    let tenure = if cx.format >= TENURES { Tenure::Personal } else { Tenure::Unrecorded };
+    let tenure = cx.config.limits.has_hooks.then_some(tenure);
+    let decision = hooks::change(conversation, &caller.user, change, tenure, lookups, times);
     // An admin who has left since the first attempt sees no webhooks.
     let listed = answer(Ok(hooks::list(conversation, &caller.user).unwrap_or_default()));
     let answer = match decision {
         Ok(Decision::New(changed)) => {
             if let Some(hash) = removed {
-                let (at, chunk) = times;
-                let revoked = Revoked::Hook { group: change.group, hash };
-                let revocation = Revocation { user: notice_author(), at, revoked };
-                after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
+                report_removal(cx, change.group, hash, times);
             }
             return commit_change(vnodes, cx, slot, caller, changed, listed);
         }
@@ -95,6 +94,17 @@ pub(crate) fn decide_hook_change(
     // A worker that was replaced without noticing must not say that a webhook is gone.
     let after = prove_ownership(cx);
     answer_caller(cx, caller, answer, after);
+}
+
+/// Reports the removal of a webhook once `chunk` is committed, so that a restore does not bring the webhook back.
+pub(crate) fn report_removal(
+    cx: &mut Context,
+    group: ConversationId,
+    hash: HookHash,
+    (at, chunk): (Timestamp, ChunkNumber),
+) {
+    let revocation = Revocation { user: notice_author(), at, revoked: Revoked::Hook { group, hash } };
+    after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
 }
 
 /// Removes a webhook again after a restore.

@@ -20,6 +20,7 @@ use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
 use crate::requests::directory::read_listing;
+use crate::requests::hook_call::queue_hook_call;
 use crate::requests::hooks::post_notice;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::send_message::send_message;
@@ -84,6 +85,7 @@ pub(crate) fn run_group_command(
         }
         GroupCommand::Send(send) => send_message(vnodes, cx, caller, *send),
         GroupCommand::Post(post) => post_notice(vnodes, cx, caller, post),
+        GroupCommand::Hooks(call) => queue_hook_call(vnodes, cx, caller, call),
         GroupCommand::RevokeHook { group, hash } => {
             let command = ConversationCommand::RevokeHook(hash);
             conversation_command(vnodes, cx, caller, &Target::Group(group), command);

@@ -8,6 +8,7 @@ pub(crate) mod block_user;
 pub(crate) mod cell_call;
 pub(crate) mod change_group;
 pub(crate) mod directory;
+pub(crate) mod hook_call;
 pub(crate) mod hooks;
 pub(crate) mod keys;
 pub(crate) mod leave_groups;

@@ -217,7 +217,11 @@ fn group_events() -> Option<Vec<Event>> {
         created_at: message.sent_at,
         request: [6; 16],
         timer: Timer::OFF,
-        hooks: vec![StoredHook { hook, hash: HookHash([7; 32]) }],
+        hooks: vec![StoredHook {
+            hook,
+            hash: HookHash([7; 32]),
+            tenure: iris_vnode::stored_hook::Tenure::Personal,
+        }],
     };
     let memberships = vec![
         MembershipPeriod { first: Seq(1), last: Some(Seq(2)) },

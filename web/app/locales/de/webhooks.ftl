@@ -8,6 +8,7 @@ webhook-added-line = { $name } hat den Webhook „{ $webhook }“ hinzugefügt
 webhook-added-line-by-you = Du hast den Webhook „{ $webhook }“ hinzugefügt
 webhook-removed-line = { $name } hat den Webhook „{ $webhook }“ entfernt
 webhook-removed-line-by-you = Du hast den Webhook „{ $webhook }“ entfernt
+webhook-removed-line-by-administrator = Die Verwaltung hat den Webhook „{ $webhook }“ entfernt
 webhook-added-by = Hinzugefügt von { $name }
 webhook-add = Webhook hinzufügen
 webhook-add-text = Ein Webhook ist eine URL, mit der ein anderes Programm Meldungen in diese Gruppe schreibt. Lesen kann es nichts. Seine Meldungen sind nicht Ende-zu-Ende-verschlüsselt.

@@ -8,6 +8,7 @@ webhook-added-line = { $name } added the webhook “{ $webhook }”
 webhook-added-line-by-you = You added the webhook “{ $webhook }”
 webhook-removed-line = { $name } removed the webhook “{ $webhook }”
 webhook-removed-line-by-you = You removed the webhook “{ $webhook }”
+webhook-removed-line-by-administrator = An administrator removed the webhook “{ $webhook }”
 webhook-added-by = Added by { $name }
 webhook-add = Add a webhook
 webhook-add-text = A webhook is a URL with which another program posts notices to this group. It cannot read anything. Its notices are not end-to-end encrypted.

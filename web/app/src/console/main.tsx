@@ -20,6 +20,7 @@ import { dropUsedLinks } from './invitations.js';
 import { Invite } from './invite.js';
 import { Limits } from './limits.js';
 import { Overview } from './overview.js';
+import { Secrets } from './secrets.js';
 import { findUser, me } from './server.js';
 import { UserPage } from './user.js';
 import { Users } from './users.js';
@@ -29,6 +30,7 @@ const SECTIONS = [
   { name: 'overview', title: t('console-overview'), icon: 'pulse' },
   { name: 'users', title: t('console-users'), icon: 'person' },
   { name: 'bots', title: t('console-bots'), icon: 'bot' },
+  { name: 'secrets', title: t('console-secrets'), icon: 'key' },
   { name: 'groups', title: t('console-groups'), icon: 'people' },
   { name: 'files', title: t('console-files'), icon: 'disk' },
   { name: 'limits', title: t('console-limits'), icon: 'settings' },
@@ -79,6 +81,8 @@ function Page({ name, user }: { name: string; user: string }) {
       return <Invite />;
     case 'bots':
       return <Bots />;
+    case 'secrets':
+      return <Secrets />;
     case 'groups':
       return <Groups />;
     case 'files':

@@ -14,6 +14,7 @@ import { Keys } from './keys.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Heading, LinkField, WorkButton, copy } from './parts.js';
 import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
+import { SecretList } from './secrets.js';
 import { addressOf, ask, me, type User } from './server.js';
 import { Tags, aboutPresence } from './users.js';
 import { ROLES, ago, dateAndTime, duration } from './words.js';
@@ -80,6 +81,12 @@ export function UserPage({ target }: { target: string }) {
               {isProtected && <p class="card empty">{t('console-only-owner-can-change')}</p>}
               {target === me.user && <p class="card empty">{t('console-nobody-changes-their-own')}</p>}
               {!isProtected && target !== me.user && <Access {...context} makeLink={makeLink} />}
+              {account.state === 'suspended' && (
+                <>
+                  <h2 class="section-title">{t('console-secrets-may-know', { name: account.name })}</h2>
+                  <SecretList maker={target} />
+                </>
+              )}
             </>
           );
         }}
@@ -198,7 +205,7 @@ function Access(props: Context & { makeLink: MakeLink }) {
   const suspend = () =>
     confirm({
       title: t('console-suspend', { name }),
-      text: account.bot ? t('console-bot-suspend-text') : t('console-signed-out-everywhere-at', { name }),
+      text: account.bot ? t('console-bot-suspend-text') : `${t('console-signed-out-everywhere-at', { name })} ${t('console-secrets-after-suspension')}`,
       verb: t('console-suspend-text'),
       work: change('suspend', t('console-is-suspended', { name })),
     });
@@ -322,7 +329,7 @@ function Suspended({ account: { user, name, bot }, confirm, change }: Context) {
   const erase = () =>
     confirm({
       title: t('console-erase', { name }),
-      text: t('console-cannot-be-undone-name'),
+      text: `${t('console-cannot-be-undone-name')} ${t('console-secrets-after-erasure')}`,
       verb: t('console-erase-for-ever'),
       word: user,
       work: async () => {

@@ -86,6 +86,8 @@ export function noticeText({ webhook, text }: { webhook: string; text: string })
 
 function webhookChangeText(isAdded: boolean, webhook: string, by: string, me: string): string {
   if (by === me) return isAdded ? t('webhook-added-line-by-you', { webhook }) : t('webhook-removed-line-by-you', { webhook });
+  // The server writes in this name for an administrator, who is no member.
+  if (by === '+webhook') return t('webhook-removed-line-by-administrator', { webhook });
   const name = displayName(by);
   return isAdded ? t('webhook-added-line', { name, webhook }) : t('webhook-removed-line', { name, webhook });
 }

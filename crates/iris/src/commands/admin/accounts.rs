@@ -16,7 +16,7 @@ use iris_server_files::{DevFiles, Ready, random};
 use iris_types::UserId;
 use iris_worker::account::{DisplayName, Role};
 
-use super::homes;
+use super::{homes, secrets};
 use crate::commands::selection::{ServerSelection, run_request};
 
 #[derive(Debug, Subcommand)]
@@ -60,14 +60,18 @@ pub(crate) enum Accounts {
         server: ServerSelection,
     },
     /// Sign a user out everywhere, refuse every sign-in and token until `iris admin resume`, and take the user out of all
-    /// groups
+    /// groups. The user's links stop working. Webhooks and API keys that the user has made are named, and go on working
     Suspend {
         #[arg(long)]
         user: UserId,
+        /// Also end those webhooks and API keys, unless an administrator has taken them over
+        #[arg(long)]
+        end_secrets: bool,
         #[command(flatten)]
         server: ServerSelection,
     },
-    /// Delete a user who has been suspended for 30 days: display name, password, passkeys, devices and inbox. The user's
+    /// Delete a user who has been suspended for 30 days: display name, password, passkeys, devices and inbox. Webhooks
+    /// and API keys that the user has made end, unless they are taken over or from before 0.4. The user's
     /// messages stay in their conversations. This cannot be undone, and the user name can never be used again
     Erase {
         #[arg(long)]
@@ -120,12 +124,22 @@ pub(super) fn run(command: &Accounts) -> Result<()> {
         Accounts::Role { user, role, server } => {
             run_request(server, &request(user, AccountChange::SetRole { role: role.name().to_owned() }))
         }
-        Accounts::Suspend { user, server } => run_request(server, &request(user, AccountChange::Suspend)),
+        Accounts::Suspend { user, end_secrets, server } => {
+            run_request(server, &request(user, AccountChange::Suspend))?;
+            if *end_secrets {
+                secrets::end_all(server, user)
+                    .context("the user is suspended, but not all secrets have ended")?;
+            }
+            secrets::warn_of(server, user);
+            Ok(())
+        }
         Accounts::Erase { user, now, server } => {
             iris_stdio::print_error!(
                 "an erasure deletes for good the display name, password, passkeys, devices, keys and inbox of one user: {user}"
             );
-            run_request(server, &request(user, AccountChange::Erase { is_urgent: *now }))
+            run_request(server, &request(user, AccountChange::Erase { is_urgent: *now }))?;
+            secrets::warn_of(server, user);
+            Ok(())
         }
         Accounts::Resume { user, server } => run_request(server, &request(user, AccountChange::Resume)),
     }

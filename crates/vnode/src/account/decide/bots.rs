@@ -6,7 +6,8 @@ use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp};
 
 use super::{Decided, Deciding, Situation};
 use crate::account::{
-    AccountAnswer, AccountRefusal, ApiKey, Bot, BotCall, DisplayName, KeyDetails, KeyId, NewKey, SecretHash,
+    AccountAnswer, AccountRefusal, ApiKey, Bot, BotCall, DisplayName, KeyDetails, KeyId, KeyMaker, NewKey,
+    SecretHash,
 };
 use crate::revocation::Revoked;
 use crate::revoke_tokens;
@@ -27,6 +28,7 @@ impl Deciding<'_> {
             BotCall::CheckToken { token, issued_at, device } => {
                 self.check_token(token, issued_at, device.as_ref())
             }
+            BotCall::SetKeyMaker { maker } => self.set_key_maker(maker).map(done),
             BotCall::SetManager { bot } => self.set_manager(bot).map(done),
             BotCall::RevokeKeyTokens { bot, token } => {
                 // Otherwise all tokens were revoked when the management ended.
@@ -91,6 +93,17 @@ impl Deciding<'_> {
                 keys.remove(earliest);
             }
         }
+        self.store_account();
+        Ok(())
+    }
+
+    fn set_key_maker(&mut self, maker: KeyMaker) -> Decided<()> {
+        let bot = self.bot()?;
+        bot.key_mut(maker.key).ok_or(AccountRefusal::NoKey)?;
+        let keys: Vec<KeyId> = bot.keys.iter().map(|key| key.details.id).collect();
+        let makers = &mut self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?.key_makers;
+        makers.retain(|other| other.key != maker.key && keys.contains(&other.key));
+        makers.push(maker);
         self.store_account();
         Ok(())
     }

@@ -60,6 +60,15 @@ fn opened_by_bot() -> Anna {
     anna
 }
 
+pub(crate) fn sample_with_maker() -> Event {
+    let mut bot = bot();
+    let tenure = iris_vnode::stored_hook::Tenure::Personal;
+    let maker = iris_vnode::account::KeyMaker { key: KeyId([1; 8]), user: Some(user("a")), tenure };
+    bot.call(AccountCall::Bot(BotCall::SetKeyMaker { maker })).unwrap();
+    bot.call(AccountCall::ReadSummary).unwrap();
+    Event::Account { user: user("shop"), account: bot.state().account.unwrap().encode() }
+}
+
 pub(crate) fn sample_events() -> Vec<Event> {
     let mut bot = bot();
     let expiring = NewKey { expires_at: Some(Timestamp(NOW + DAY_MS)), ..key(2, Scope::Chat) };

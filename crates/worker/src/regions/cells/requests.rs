@@ -109,6 +109,7 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
             | ConversationCommand::ListHooks
             | ConversationCommand::Post(_)
             | ConversationCommand::RevokeHook(_)
+            | ConversationCommand::OperateHooks(_)
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
             | ConversationCommand::CollectFile(_)
@@ -149,6 +150,7 @@ fn relayed_again(
         (ConversationCommand::MarkSuspended, Target::User(other)) => GroupCommand::MarkSuspended { other },
         (ConversationCommand::Send(send), _) => GroupCommand::Send(Box::new(send)),
         (ConversationCommand::Post(post), _) => GroupCommand::Post(post),
+        (ConversationCommand::OperateHooks(call), _) => GroupCommand::Hooks(call),
         _ => return None,
     };
     Some(Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } })

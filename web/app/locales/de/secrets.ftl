@@ -1,0 +1,32 @@
+# Webhooks and API keys in the console.
+
+console-secrets = Geheimnisse
+console-secrets-about = Wer einen Webhook oder API-Schlüssel erstellt hat, kennt ihn vielleicht auch nach dem Ausscheiden noch.
+console-secrets-may-know = Webhooks und API-Schlüssel, die { $name } kennen könnte
+console-secrets-none = Es gibt keinen Webhook und keinen API-Schlüssel.
+console-secrets-none-so-far = Die bisherigen Gruppen haben keinen Webhook.
+console-secrets-gap-upgrading = Webhooks lassen sich erst auflisten, wenn die Aktualisierung des Servers abgeschlossen ist.
+console-secrets-gap-unread = Einige Gruppen oder Bots lassen sich nicht lesen. Die Liste ist vielleicht unvollständig.
+console-secrets-after-suspension = Die Links der Person verfallen. Ihre Webhooks und API-Schlüssel funktionieren weiter, und diese Seite listet sie dann auf.
+console-secrets-after-erasure = Die Webhooks und API-Schlüssel der Person enden, außer sie sind übernommen oder älter als Iris 0.4.
+console-secret-webhook = Webhook „{ $webhook }“ in { $title }
+console-secret-key = API-Schlüssel { $key } von { $title }
+console-secret-maker-active = Erstellt von { $name } am { $date }.
+console-secret-maker-suspended = Erstellt am { $date } von { $name }. Das Konto ist gesperrt.
+console-secret-maker-erased = Erstellt am { $date } von { $name }. Das Konto ist gelöscht.
+console-secret-maker-left = Erstellt am { $date } von { $name }. Euer Single Sign-on bestätigt diese Person nicht mehr.
+console-secret-maker-server = Auf dem Server erstellt am { $date }.
+console-secret-maker-unknown = Erstellt am { $date }, unbekannt von wem.
+console-secret-is-taken-over = Er ist übernommen.
+console-secret-end = Beenden
+console-secret-end-title = { $secret }: beenden?
+console-secret-end-webhook = Programme, die an ihn senden, werden ab jetzt abgewiesen. Die Gruppe erfährt davon, und ihre Admins können einen neuen hinzufügen.
+console-secret-end-key = Programme mit diesem Schlüssel werden ab jetzt abgewiesen, ebenso seine Tokens und Links.
+console-secret-ended = Er ist beendet
+console-secret-take-over = Übernehmen
+console-secret-take-over-title = { $secret }: übernehmen?
+console-secret-take-over-text = Er funktioniert weiter, auch nach dem Löschen des Kontos. Wer ihn erstellt hat, kennt ihn vielleicht noch. Ersetze ihn, sobald du kannst.
+console-secret-taken-over = Er ist übernommen
+console-audit-keep-key = Übernahme eines API-Schlüssels
+console-audit-remove-webhook = Entfernen eines Webhooks
+console-audit-keep-webhook = Übernahme eines Webhooks

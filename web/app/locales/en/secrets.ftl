@@ -1,0 +1,32 @@
+# Webhooks and API keys in the console.
+
+console-secrets = Secrets
+console-secrets-about = Whoever has made a webhook or an API key may still know it after leaving.
+console-secrets-may-know = Webhooks and API keys that { $name } may know
+console-secrets-none = There is no webhook and no API key.
+console-secrets-none-so-far = The groups so far have no webhook.
+console-secrets-gap-upgrading = Webhooks can be listed only when the server’s upgrade is finished.
+console-secrets-gap-unread = Some groups or bots cannot be read, so this list may be incomplete.
+console-secrets-after-suspension = Their links stop working. Their webhooks and API keys go on working, and this page then lists them.
+console-secrets-after-erasure = Their webhooks and API keys end, unless they are taken over or from before Iris 0.4.
+console-secret-webhook = Webhook “{ $webhook }” in { $title }
+console-secret-key = API key { $key } of { $title }
+console-secret-maker-active = Made by { $name } on { $date }.
+console-secret-maker-suspended = Made on { $date } by { $name }, who is suspended.
+console-secret-maker-erased = Made on { $date } by { $name }, who is erased.
+console-secret-maker-left = Made on { $date } by { $name }, whom your single sign-on no longer confirms.
+console-secret-maker-server = Made on the server on { $date }.
+console-secret-maker-unknown = Made on { $date }. Maker unknown.
+console-secret-is-taken-over = It is taken over.
+console-secret-end = End
+console-secret-end-title = { $secret }: end it?
+console-secret-end-webhook = Programs that post to it are refused from now on. The group is told, and its admins can add a new one.
+console-secret-end-key = Programs that use this key are refused from now on, and so are its tokens and links.
+console-secret-ended = It has ended
+console-secret-take-over = Take over
+console-secret-take-over-title = { $secret }: take it over?
+console-secret-take-over-text = It goes on working, also after an erasure. Its maker may still know it, so replace it when you can.
+console-secret-taken-over = It is taken over
+console-audit-keep-key = Take-over of an API key
+console-audit-remove-webhook = Removal of a webhook
+console-audit-keep-webhook = Take-over of a webhook
