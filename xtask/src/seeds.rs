@@ -19,7 +19,7 @@ const FIRST: u64 = 1_000_000;
 /// First seed of the worlds with replies, edits, reactions and deletions.
 const CONTENT_FROM: &str = "900000000000000000";
 /// The switches of the swarm with which seeds still fail. `docs/internals/testing.md` says how.
-const FAILING_SWITCHES: &str = "resets,fresh-starts,take-overs,restores";
+const FAILING_SWITCHES: &str = "restores";
 const LIMIT: Limit = Limit::Processor(Duration::from_secs(2_400));
 
 /// Runs the seeds that belong to the checked-out commit.

@@ -4,9 +4,10 @@
 //! An edit comes after its message, at any distance. So a query that does not reach the end of the history first looks through
 //! the rest for edits. The next query of the same conversation goes on with these, so that paging reads the rest only once.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
-use iris_client_base::{has_ended, show_as};
+use iris_client_base::{has_ended, limit_of, show_as};
 use iris_types::limits::{HISTORY_EDITS_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
 use iris_types::{BodyKind, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
@@ -37,7 +38,8 @@ pub(crate) struct HistoryRead {
 #[derive(Debug, Default)]
 pub(crate) struct Edits {
     latest: BTreeMap<(MessageId, UserId), Edit>,
-    deleted: BTreeSet<(MessageId, UserId)>,
+    /// Each with the lowest limit of its deletions.
+    deleted: BTreeMap<(MessageId, UserId), Seq>,
     bytes: usize,
     /// The first and the last `seq` of a part of the history whose edits are all here.
     read: Option<(Seq, Seq)>,
@@ -45,8 +47,8 @@ pub(crate) struct Edits {
 
 #[derive(Debug)]
 struct Edit {
-    /// Version and id. The greater pair wins.
-    rank: (u64, MessageId),
+    /// Limit, version and id. The lowest limit wins, because only one identity can edit a message. Then the greater pair does.
+    rank: (Reverse<Seq>, u64, MessageId),
     entry: HistoryEntry,
 }
 
@@ -145,15 +147,18 @@ impl Edits {
             Some(Reference::Sent { from, id }) if *from == entry.from => (*id, from.clone()),
             _ => return,
         };
+        let limit = limit_of(&entry.body);
         if let Content::Edit { version, .. } = content {
-            let rank = (version, entry.id);
+            let rank = (Reverse(limit), version, entry.id);
             if self.latest.get(&name).is_none_or(|known| known.rank < rank) {
                 self.bytes += CHANGE_BYTES + entry.body.bytes().len();
                 let former = self.latest.insert(name, Edit { rank, entry: entry.clone() });
                 self.bytes -= former.map_or(0, |former| CHANGE_BYTES + former.entry.body.bytes().len());
             }
-        } else if matches!(content, Content::Deletion { .. }) && self.deleted.insert(name) {
-            self.bytes += CHANGE_BYTES;
+        } else if matches!(content, Content::Deletion { .. }) {
+            self.bytes += if self.deleted.contains_key(&name) { 0 } else { CHANGE_BYTES };
+            let known = self.deleted.entry(name).or_insert(limit);
+            *known = limit.min(*known);
         }
     }
 
@@ -163,11 +168,13 @@ impl Edits {
             return;
         }
         let name = (entry.id, entry.from.clone());
-        if self.deleted.contains(&name) || has_ended(&entry.body, entry.sent_at, now) {
+        let is_deleted = self.deleted.get(&name).is_some_and(|limit| *limit < entry.seq);
+        if is_deleted || has_ended(&entry.body, entry.sent_at, now) {
             entry.body = entry.body.to_stub();
             return;
         }
-        let Some(edit) = self.latest.get(&name).map(|edit| &edit.entry.body) else {
+        let edit = self.latest.get(&name).map(|edit| &edit.entry.body);
+        let Some(edit) = edit.filter(|edit| limit_of(edit) < entry.seq) else {
             return show(&mut entry.body);
         };
         match (Content::of(&entry.body), Content::of(edit)) {

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 61] = [
+pub const NAMES: [&str; 62] = [
     "send",
     "history",
     "conversations",
@@ -56,6 +56,7 @@ pub const NAMES: [&str; 61] = [
     "strict",
     "conversation_encryption",
     "allow_plain",
+    "agree",
     "group_admit",
     "edit",
     "react",
@@ -172,14 +173,19 @@ pub enum Place {
 }
 
 /// Action of a command on one conversation. [`Command::About`] pairs it with the conversation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum About {
     Read(Seq),
     Receipts(Seq),
-    Flag { mask: Flags, values: Flags },
+    Flag {
+        mask: Flags,
+        values: Flags,
+    },
     Typing(bool),
     Encryption,
     AllowPlain(bool),
+    /// Gives this user the earlier messages back.
+    Agree(UserId),
 }
 
 /// Reason why a text is not a valid command. It contains no values from the text, because they may be private.

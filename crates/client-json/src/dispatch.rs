@@ -118,6 +118,7 @@ fn dispatch_about(
         About::Flag { mask, values } => Query::Request(Request::SetFlags(SetFlags { target, mask, values })),
         About::Encryption => EncryptionQuery::Conversation { with: target }.into(),
         About::AllowPlain(is_allowed) => EncryptionQuery::AllowPlainText { with: target, is_allowed }.into(),
+        About::Agree(user) => EncryptionQuery::Agree { with: target, user }.into(),
         About::Typing(on) => {
             core.typing(&target, on, now);
             return Ok(Dispatched::Done);

@@ -233,6 +233,7 @@ fn encryption_cases(group: ConversationId, device: DeviceId) -> Vec<(Value, Comm
     let mut cases = Vec::from(queries.map(|(value, query)| (value, Command::Ask(query.into()))));
     cases.push((json!({"conversation_encryption": {"with": "bob"}}), about(About::Encryption)));
     cases.push((json!({"allow_plain": {"with": "bob", "on": true}}), about(About::AllowPlain(true))));
+    cases.push((json!({"agree": {"with": "bob", "user": "bob"}}), about(About::Agree(user("bob")))));
     cases
 }
 

@@ -39,6 +39,7 @@ impl Keys {
                 EncryptionQuery::Admit { group, user } => {
                     self.ask_conversation(number, &Target::Group(group), Some(user), turn);
                 }
+                EncryptionQuery::Agree { with, user } => self.agree(number, &with, user, turn),
                 query => {
                     let (users, _, mut cx) = self.split(turn);
                     users.ask(number, query, &mut cx);

@@ -1,6 +1,6 @@
 //! Takes single messages into the table: items, relations and stubs. A message may come again, and in any order.
 
-use iris_client_base::{Content, ErasedMessage, MessageName, Reference, is_hidden, placeholder};
+use iris_client_base::{Content, ErasedMessage, MessageName, Reference, is_hidden, limit_of, placeholder};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{BodyKind, ConversationId, Seq, Target};
 
@@ -43,8 +43,13 @@ impl Transaction<'_> {
             None if is_hidden(&message.entry.body) => self.take_hidden(arrived, &message),
             _ => self.take_item(arrived, message),
         }
+        let base = self.head.base;
+        let deferred = named.seq(base).map(|_| std::mem::take(&mut named.relations.deferred));
         if named != before {
             self.put(keys::name(&name), &named);
+        }
+        for (_, relation) in deferred.into_iter().flatten().filter(|(of, _)| *of == base) {
+            self.take(conversation, Message::new(relation, None, self.head.epoch), false);
         }
     }
 
@@ -214,7 +219,18 @@ impl Transaction<'_> {
             return self.erase(name, seq, None);
         }
         let base = self.head.base;
-        let is_doubtful = is_doubtful(&message.entry.body);
+        let limit = limit_of(&message.entry.body);
+        let is_barred = named.seq(base).map_or(limit > Seq::ZERO, |place| place <= limit);
+        // Release 0.3 has applied the edits of new identities. People have read those, so they stay, with a mark.
+        let is_applied = named.relations.edits.iter().any(|it| it.id == name.id && it.base == base);
+        if is_barred && !is_applied {
+            if named.seq(base).is_none() {
+                named.relations.defer(base, &message.entry);
+                self.put(keys::name(&target), &named);
+            }
+            return self.explain_edits(message, &target, limit);
+        }
+        let is_doubtful = is_doubtful(&message.entry.body) || is_barred;
         let revision = |version, texts| Revision {
             by: name.from.clone(),
             id: name.id,
@@ -277,6 +293,15 @@ impl Transaction<'_> {
                 if *by != target.from {
                     named.relations.add_deletion(deletion(Some((base, removed.seq))), is_recheck);
                 }
+            }
+        }
+    }
+
+    /// Lets a deletion that is not applied explain the stubs of the edits after `limit`, because its target may never arrive.
+    fn explain_edits(&mut self, deletion: &Message, target: &MessageName, limit: Seq) {
+        for removed in &deletion.entry.body.attributes().removes {
+            if removed.id != target.id && limit < removed.seq && removed.seq < deletion.entry.seq {
+                self.edit_removed(&MessageName { id: removed.id, ..target.clone() }, removed.seq);
             }
         }
     }

@@ -1,9 +1,9 @@
 //! The edits, reactions and deletions of one message. The result of adding them does not depend on their order.
 
 use iris_e2ee::{Malformed, Reader, Writer};
-use iris_types::limits::REMOVES_MAX;
+use iris_types::limits::{REMOVES_MAX, TIMELINE_DEFERRED_MAX};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{MessageId, Offset, Seq, UserId};
+use iris_types::{HistoryEntry, MessageId, Offset, Seq, UserId};
 
 use super::fields::{Field, record};
 
@@ -18,6 +18,8 @@ pub(super) struct Relations {
     deletions: Vec<Deletion>,
     /// The deletions that have arrived in doubt. They only mark the message, because a thief may have made them.
     doubted: Vec<Deletion>,
+    /// The relations with a limit whose target has yet to arrive, each with its base, ascending. Only its place decides on them.
+    pub(super) deferred: Vec<(Offset, HistoryEntry)>,
 }
 
 /// An edit or a reaction.
@@ -47,14 +49,17 @@ pub(super) struct Deletion {
 record!(Revision { by, id, seq, base, version, is_doubtful, texts });
 record!(Deletion { by, unconfirmed, is_doubtful });
 
-/// The relations are the last field of their rows. Those of release 0.3 end before `doubted`.
+/// The relations are the last field of their rows. They end early if the rest is empty, as those of release 0.3 do.
 impl Field for Relations {
     fn put(&self, writer: &mut Writer) {
         self.edits.put(writer);
         self.reactions.put(writer);
         self.deletions.put(writer);
-        if !self.doubted.is_empty() {
+        if !self.doubted.is_empty() || !self.deferred.is_empty() {
             self.doubted.put(writer);
+        }
+        if !self.deferred.is_empty() {
+            self.deferred.put(writer);
         }
     }
 
@@ -64,6 +69,7 @@ impl Field for Relations {
             reactions: Field::get(reader)?,
             deletions: Field::get(reader)?,
             doubted: if reader.rest().is_empty() { Vec::new() } else { Field::get(reader)? },
+            deferred: if reader.rest().is_empty() { Vec::new() } else { Field::get(reader)? },
         })
     }
 }
@@ -106,6 +112,16 @@ impl Relations {
         }
     }
 
+    /// Keeps a relation until its target has arrived.
+    pub(super) fn defer(&mut self, base: Offset, relation: &HistoryEntry) {
+        self.deferred.retain(|(of, known)| *of == base && known.seq != relation.seq);
+        let at = self.deferred.partition_point(|(_, known)| known.seq < relation.seq);
+        self.deferred.insert(at, (base, relation.clone()));
+        if self.deferred.len() > TIMELINE_DEFERRED_MAX {
+            self.deferred.remove(0);
+        }
+    }
+
     /// Adds a deletion. `is_recheck` is `true` if the device has checked it anew, which can end an earlier doubt.
     pub(super) fn add_deletion(&mut self, deletion: Deletion, is_recheck: bool) {
         if is_recheck && !deletion.is_doubtful {
@@ -142,6 +158,7 @@ impl Relations {
         let is_other = |revision: &Revision| revision.id != id || revision.by != *by;
         self.edits.retain(is_other);
         self.reactions.retain(is_other);
+        self.deferred.retain(|(_, relation)| relation.id != id || relation.from != *by);
     }
 
     /// Returns the deletion that the item names: the author's own, if there is one.
@@ -170,8 +187,8 @@ impl Relations {
         Self {
             edits: earlier.into_iter().chain(winner).cloned().collect(),
             reactions: self.reactions.iter().filter(counts).cloned().collect(),
-            deletions: Vec::new(),
             doubted: self.doubted.iter().filter(|it| it.unconfirmed.is_none()).take(1).cloned().collect(),
+            ..Self::default()
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Convenience methods of `Client` for the queries about encryption.
 
 use iris_client_core::{QueryNumber, RecoveryKey};
-use iris_types::{ConversationId, DeviceId, Target, UserId};
+use iris_types::{ConversationId, DeviceId, Target, Timestamp, UserId};
 
 use crate::command::Command;
 use crate::{Client, ClientError, EncryptionQuery};
@@ -33,6 +33,17 @@ impl Client {
     /// Revokes a device whose keys somebody else may have: [`EncryptionQuery::RemoveDevice`].
     pub async fn remove_lost_device(&self, device: &DeviceId) -> Result<QueryNumber, ClientError> {
         self.ask(EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: true }).await
+    }
+
+    /// Does the same for a device that the user had for sure until `since`. Only what it has sent from then on is marked. A time
+    /// in the future marks everything.
+    pub async fn remove_device_lost_since(
+        &self,
+        device: &DeviceId,
+        since: Timestamp,
+    ) -> Result<QueryNumber, ClientError> {
+        let query = iris_client_core::EncryptionQuery::RemoveLostDevice { device: device.clone(), since };
+        self.start_query(query.into()).await
     }
 
     /// Makes a recovery key, or replaces the `current` one: [`EncryptionQuery::CreateRecoveryKey`].
@@ -105,5 +116,13 @@ impl Client {
     /// Gives a group's keys to a member whom nobody has admitted: [`EncryptionQuery::Admit`].
     pub async fn admit(&self, group: ConversationId, user: &UserId) -> Result<QueryNumber, ClientError> {
         self.ask(EncryptionQuery::Admit { group, user: user.clone() }).await
+    }
+
+    /// Gives the earlier messages of a conversation back to a member who has started over, and to those whom that member has
+    /// added since. Whoever has a recovery link can start over, so call this only for a person who has made sure who it is.
+    /// [`crate::KeyChange::can_agree`] says where it helps. Ends with [`crate::event::Event::Done`].
+    pub async fn agree(&self, with: impl Into<Target>, user: &UserId) -> Result<QueryNumber, ClientError> {
+        let query = iris_client_core::EncryptionQuery::Agree { with: with.into(), user: user.clone() };
+        self.start_query(query.into()).await
     }
 }

@@ -20,6 +20,7 @@ mirror! {
         UnknownMessage,
         TooManyEdits,
         UploadGone,
+        BeforeNewKeys,
     },
     from core::ContentError;
     into core::ContentError;
@@ -39,6 +40,7 @@ impl ContentError {
             Self::UnknownMessage => "unknown_message",
             Self::TooManyEdits => "too_many_edits",
             Self::UploadGone => "upload_gone",
+            Self::BeforeNewKeys => "before_new_keys",
         }
     }
 }

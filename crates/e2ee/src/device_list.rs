@@ -248,7 +248,7 @@ impl DeviceList {
     /// Returns `true` if the device's key was withdrawn as lost.
     #[must_use]
     pub fn has_lost(&self, member: &Member) -> bool {
-        let is_lost = |listed: &Listed| matches!(listed.withdrawn, Some((_, Withdrawal::Lost)));
+        let is_lost = |listed: &Listed| matches!(listed.withdrawn, Some((_, Withdrawal::Lost(_))));
         self.keys.iter().any(|listed| listed.member == *member && is_lost(listed))
     }
 
@@ -380,7 +380,11 @@ impl DeviceList {
                 "a device with this name is in the list"
             }
             ListChange::Renew(new) if !is_listed(&new.member().device) => "the device is not in the list",
-            ListChange::Remove { device, .. } if !is_listed(device) => "the device is not in the list",
+            ListChange::Remove { device, .. } | ListChange::RemoveLost { device, .. }
+                if !is_listed(device) =>
+            {
+                "the device is not in the list"
+            }
             ListChange::Add(new) | ListChange::Renew(new) if is_used(new) => {
                 "a key enters the list only once"
             }
@@ -401,9 +405,14 @@ impl DeviceList {
             |new: &Credential| Listed { member: new.member().clone(), since: number, withdrawn: None };
         match &entry.change {
             ListChange::Create(new) | ListChange::Add(new) => self.keys.push(listed(new)),
-            ListChange::Remove { device, is_lost } => {
-                self.withdraw(device, number, if *is_lost { Withdrawal::Lost } else { Withdrawal::Retired });
-                self.lost_key_backups.extend(self.key_backup().filter(|_| *is_lost));
+            ListChange::Remove { device, is_lost: false } => {
+                self.withdraw(device, number, Withdrawal::Retired)
+            }
+            ListChange::Remove { device, is_lost: true } => {
+                self.withdraw(device, number, Withdrawal::Lost(Timestamp(0)))
+            }
+            ListChange::RemoveLost { device, since } => {
+                self.withdraw(device, number, Withdrawal::Lost(*since))
             }
             ListChange::Renew(new) => {
                 self.withdraw(&new.member().device, number, Withdrawal::Renewed);
@@ -424,6 +433,7 @@ impl DeviceList {
     }
 
     fn withdraw(&mut self, device: &DeviceId, number: u32, reason: Withdrawal) {
+        self.lost_key_backups.extend(self.key_backup().filter(|_| matches!(reason, Withdrawal::Lost(_))));
         for listed in self.keys.iter_mut().filter(|listed| listed.member.device == *device) {
             listed.withdrawn.get_or_insert((number, reason));
         }

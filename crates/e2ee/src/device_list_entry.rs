@@ -7,12 +7,18 @@
 //! ```
 //!
 //! The signer is a device's name, or empty for the recovery key. The signature covers all before it.
+//!
+//! In the removal of a lost device, a time with its highest bit set is the *date of the loss*: the user last had the device for sure
+//! then. Releases up to 0.3 ignore that time, whereas they would refuse a new kind of entry, and all entries after it.
 
 use iris_types::{DeviceId, Timestamp, UserId};
 
 use crate::codec::{Malformed, Reader, VERSION, Writer};
 use crate::crypto::{Label, PublicKey, SIGNATURE_BYTES, SignatureKey};
 use crate::device_key::Credential;
+
+/// The bit that makes the time of an entry the date of a loss.
+const DATED: u64 = 1 << 63;
 
 /// Content of an entry of a device list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +30,11 @@ pub enum ListChange {
     Remove {
         device: DeviceId,
         is_lost: bool,
+    },
+    /// Removes a lost device that its user had for sure until `since`.
+    RemoveLost {
+        device: DeviceId,
+        since: Timestamp,
     },
     /// Gives a device of the list a new key.
     Renew(Credential),
@@ -42,7 +53,8 @@ pub enum ListChange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Withdrawal {
     Retired,
-    Lost,
+    /// A thief may have had the device from this time on, which is zero if the user has given no date.
+    Lost(Timestamp),
     Renewed,
 }
 
@@ -61,13 +73,16 @@ pub(crate) struct Entry {
 impl Entry {
     pub(crate) fn sign(&self, key: &SignatureKey) -> Vec<u8> {
         let mut writer = Writer::default();
-        writer.u8(VERSION).name(self.user.as_bytes()).u32(self.number).bytes(&self.previous).u64(self.at.0);
+        let at =
+            if let ListChange::RemoveLost { since, .. } = self.change { since.0 | DATED } else { self.at.0 };
+        writer.u8(VERSION).name(self.user.as_bytes()).u32(self.number).bytes(&self.previous).u64(at);
         match &self.change {
             ListChange::Create(credential) => writer.u8(1).bytes(&credential.encode()),
             ListChange::Add(credential) => writer.u8(2).bytes(&credential.encode()),
             ListChange::Remove { device, is_lost } => {
                 writer.u8(3).name(device.as_bytes()).u8(if *is_lost { 2 } else { 1 })
             }
+            ListChange::RemoveLost { device, .. } => writer.u8(3).name(device.as_bytes()).u8(2),
             ListChange::Renew(credential) => writer.u8(4).bytes(&credential.encode()),
             ListChange::RecoveryKey { key, x_wing_hash } => writer.u8(5).bytes(&key.0).bytes(x_wing_hash),
             ListChange::KeyBackup { id } => writer.u8(6).bytes(id),
@@ -89,7 +104,11 @@ impl Entry {
             3 => {
                 let (device, reason) = (reader.device()?, reader.u8()?);
                 reader.require(matches!(reason, 1 | 2))?;
-                ListChange::Remove { device, is_lost: reason == 2 }
+                if reason == 2 && at.0 & DATED != 0 {
+                    ListChange::RemoveLost { device, since: Timestamp(at.0 & !DATED) }
+                } else {
+                    ListChange::Remove { device, is_lost: reason == 2 }
+                }
             }
             4 => ListChange::Renew(Credential::read(&user, &mut reader)?),
             5 => ListChange::RecoveryKey { key: PublicKey(*reader.array()?), x_wing_hash: *reader.array()? },
@@ -109,7 +128,10 @@ impl Entry {
     pub(crate) fn is_signed(&self, bytes: &[u8], key: &PublicKey) -> bool {
         let has_valid_credential = match &self.change {
             ListChange::Create(new) | ListChange::Add(new) | ListChange::Renew(new) => new.is_signed(),
-            ListChange::Remove { .. } | ListChange::RecoveryKey { .. } | ListChange::KeyBackup { .. } => true,
+            ListChange::Remove { .. }
+            | ListChange::RemoveLost { .. }
+            | ListChange::RecoveryKey { .. }
+            | ListChange::KeyBackup { .. } => true,
         };
         let verifies = |(signed, signature)| key.verifies(Label::LIST_ENTRY, &[signed], signature);
         has_valid_credential && bytes.split_last_chunk().is_some_and(verifies)

@@ -1,6 +1,6 @@
 //! End-to-end encryption: device lists, prekeys, MLS groups, messages and the key backup.
 //!
-//! `iris-client-core` uses it, and the server does not. `docs/reference/e2ee.md` has the layouts, the claims and their tests.
+//! Clients use it. The server only reads the admissions of key events with it. `docs/reference/e2ee.md` has the layouts, the claims and their tests.
 //!
 //! Pure: bytes, time and randomness are arguments. The crate stores nothing and sends nothing. It also knows no roles:
 //! it reports who has added or removed whom, and the caller decides if that was allowed.
@@ -9,6 +9,7 @@
 //! - [`PrekeySecrets`], [`Prekey`]: keys with which a device is added to an MLS group while it is offline.
 //! - [`MlsGroup`]: the devices of a conversation. Each key event makes a [`NewEpoch`] of it.
 //! - [`Admissions`], [`EpochHeader`]: the users who may be in an MLS group, and the signature under them.
+//! - [`Floors`]: the rights over earlier messages that a new identity lacks.
 //! - [`KeysRequested`], [`KeysShared`]: a device asks for old root keys, and gets them.
 //! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] and [`DerivedKeys`] decrypt the history.
 //! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
@@ -36,6 +37,7 @@ mod device_list_fork;
 mod endorsement;
 mod epoch_header;
 mod file;
+mod floors;
 mod follow;
 mod invitation;
 mod key_backup;
@@ -69,6 +71,7 @@ pub use device_list_entry::{ListChange, Withdrawal};
 pub use endorsement::Endorsement;
 pub use epoch_header::{EpochHeader, Slot};
 pub use file::{FileError, FileKey, FileLayout, PartOpener, PartSealer};
+pub use floors::{Floors, Succession, Term};
 pub use follow::{Changes, Joined, Processed};
 pub use invitation::{Invitation, InvitationSecret};
 pub use key_backup::{KeyBackup, KeyBackupError};

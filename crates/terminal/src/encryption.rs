@@ -5,8 +5,8 @@ mod words;
 
 pub(super) use self::commands::{Action, COMMANDS, parse};
 pub(super) use self::words::{
-    answer, asks, kept_plain, keys_changed, obstacle, old_server, old_server_for_scripts, readers, remark,
-    status, waits, warning, without_text,
+    answer, asks, kept_plain, key_change, keys_changed, obstacle, old_server, old_server_for_scripts,
+    readers, remark, status, waits, warning, without_text,
 };
 
 #[cfg(feature = "tui")]

@@ -49,6 +49,8 @@ impl Format {
     pub const GROUP_BLOCKS: Self = Self(3);
     /// Authors take back their messages where they may not write.
     pub const TAKE_BACK: Self = Self(3);
+    /// A conversation has floors, below which new identities remove nothing.
+    pub const FLOORS: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

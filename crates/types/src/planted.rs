@@ -220,6 +220,16 @@ pub enum Bug {
     DeletedStubUnexplained,
     /// Planted bug: an item goes back to its earlier text when its edit becomes doubtful.
     LostEditUndone,
+    /// Planted bug: the users whom a new identity admits get the root keys of an open history.
+    FloorNotInherited,
+    /// Planted bug: a new identity's edit of an earlier message is applied.
+    EarlierMessageEdited,
+    /// Planted bug: an agreement lowers the floor, but puts no root keys into boxes.
+    HistoryNotBoxed,
+    /// Planted bug: the server lets a new identity remove earlier messages.
+    EarlierMessageRemoved,
+    /// Planted bug: the client marks all texts of a lost device, also those from before the date of its loss.
+    DateOfLossIgnored,
     /// Planted bug: a vnode that delivers a deletion does not record it, and so keeps its copies of the removed bodies.
     DeliveredRemovalIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from

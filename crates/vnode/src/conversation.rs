@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use bytes::Bytes;
 use iris_types::keys::KeyEventKind;
 use iris_types::{
     BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, Timer, UserId,
@@ -127,6 +128,8 @@ pub struct KeyLog {
     pub committed: KeyLogEnd,
     /// SHA-256 of the last key event, by which a retry is recognised.
     pub hash: [u8; 32],
+    /// The encoded [floors](crate::floors), which have a row of their own. Empty until a key event has given them.
+    pub floors: Bytes,
 }
 
 /// End of a key log at some time. An earlier end is less than a later one.
@@ -327,7 +330,8 @@ impl Conversation {
     #[must_use]
     pub fn bytes(&self) -> usize {
         let members = self.group().map_or(0, Group::bytes);
-        members + self.uncommitted.capacity() * size_of::<UncommittedSend>()
+        let floors = self.key_log.as_ref().map_or(0, |log| log.floors.len());
+        members + floors + self.uncommitted.capacity() * size_of::<UncommittedSend>()
     }
 }
 

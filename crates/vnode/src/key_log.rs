@@ -32,6 +32,8 @@ pub struct DecidedKeyEvent {
     /// Events to commit in this order. Only the last one makes the key event a part of the log, so they may be in
     /// different chunks.
     pub events: Vec<KeyLogEvent>,
+    /// The whole key event.
+    pub bytes: Bytes,
     /// Users whose inboxes get a notice, each once.
     pub notices: Vec<(UserId, KeyNotice)>,
 }
@@ -130,7 +132,7 @@ pub fn decide(
         let key_event = Some((target_of(conversation, user)?, number));
         Some((user.clone(), KeyNotice { key_event, at: now }))
     };
-    Ok(Some(DecidedKeyEvent { events, notices: notified.into_iter().filter_map(notice).collect() }))
+    Ok(Some(DecidedKeyEvent { events, bytes, notices: notified.into_iter().filter_map(notice).collect() }))
 }
 
 /// Returns `true` if the member `user` may create an MLS group. The first one ends plain text for good, so it is left to

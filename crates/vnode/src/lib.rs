@@ -30,6 +30,7 @@ pub mod devices;
 pub mod entry_body;
 pub mod events;
 pub mod files;
+pub mod floors;
 pub mod forward;
 pub mod group;
 pub mod home;

@@ -10,17 +10,18 @@ use bytes::Bytes;
 use iris_tables::Table;
 use iris_types::files::StoredFile;
 use iris_types::hook::is_notice;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::HistoryPage;
 use iris_types::{
     Body, BodyKind, ConversationId, ErrorCode, InboxItem, MessageId, RemovedMessage, Role, Timestamp, UserId,
 };
 
-use crate::conversation::{Author, Conversation};
+use crate::conversation::{Author, Conversation, Direct};
 use crate::entry_body::{EntryBody, StoredMessage};
 use crate::page::MessageKey;
 use crate::restored::{AuthorName, DeletedMessage, RestoredRemovals};
 use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow, PendingWork};
-use crate::{Forward, item};
+use crate::{Forward, floors, item};
 
 /// Ids of the messages that deletions have named, by message and by the time at which the deletion arrived.
 pub(crate) type Removals = BTreeMap<(MessageKey, Timestamp), MessageId>;
@@ -79,19 +80,29 @@ impl RemovalTarget {
 }
 
 /// Checks that `sender` may remove `targets`. Nobody removes a change of a group, and only admins remove the messages
-/// of others.
+/// of others. Nobody removes a message below their floor.
 #[inline]
 pub(crate) fn check_removes(
     conversation: &Conversation,
     sender: &Author,
     targets: &[RemovalTarget],
 ) -> Result<(), ErrorCode> {
+    if targets.is_empty() {
+        return Ok(());
+    }
+    let user = sender.clone().user(conversation.direct().map(Direct::names));
+    let limits = user.filter(|_| !is_planted(Bug::EarlierMessageRemoved));
+    let limits = limits.map(|user| floors::limits(conversation, &user)).unwrap_or_default();
     let is_admin = || match (conversation.group(), sender) {
         (Some(group), Author::Member(user)) => matches!(group.role(user), Some(Role::Admin | Role::Owner)),
         _ => false,
     };
-    let may_remove =
-        |target: &RemovalTarget| !target.is_group_change && (target.author == *sender || is_admin());
+    let may_remove = |target: &RemovalTarget| {
+        let seq = target.name.seq;
+        let has_right =
+            if target.author == *sender { seq > limits.own } else { seq > limits.others && is_admin() };
+        has_right && !target.is_group_change
+    };
     if targets.iter().all(may_remove) { Ok(()) } else { Err(ErrorCode::NotAllowed) }
 }
 

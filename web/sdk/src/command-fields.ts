@@ -64,7 +64,12 @@ export interface CommandFields {
   device_keys: Record<string, never>;
   device_approve: { code: string };
   device_refuse: { device: string };
-  device_remove: { device: string; lost?: boolean | undefined };
+  device_remove: {
+    device: string;
+    lost?: boolean | undefined;
+    /** The time until which the user had a lost device for sure. Only what it has sent since is marked. */
+    since?: number | undefined;
+  };
   recovery_create: { current?: string | undefined; key?: string | undefined };
   recover: { key: string };
   approval_request: Record<string, never>;
@@ -75,6 +80,7 @@ export interface CommandFields {
   strict: { on?: boolean | undefined };
   conversation_encryption: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined };
   allow_plain: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; on: boolean };
+  agree: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; user: string };
   group_admit: { group: string; user: string };
   edit: {
     conversation?: string | undefined;

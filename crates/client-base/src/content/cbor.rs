@@ -1,12 +1,13 @@
 //! The bytes of content: a CBOR map with integer keys, as `docs/reference/content.md` describes it.
 //!
 //! A draft has the same layout, with two additions that never leave the device: an outbox number in place of a reference,
-//! and its attributes under the key 100.
+//! and its attributes under the key 100. A reader's copy of a change can have a *limit* under the key 101: the last message that
+//! the change does not reach, because its author's keys are newer.
 
 use bytes::Bytes;
 use iris_e2ee::FileKey;
 use iris_types::limits::{FILE_BYTES_MAX, REACTIONS_MAX, THUMBNAIL_BYTES_MAX};
-use iris_types::{Attributes, Body, BodyKind, FileId, MessageId, UserId};
+use iris_types::{Attributes, Body, BodyKind, FileId, MessageId, Seq, UserId};
 use minicbor::{Decoder, Encoder};
 
 use super::file::FileInfo;
@@ -24,6 +25,7 @@ const LIFETIME: u64 = 5;
 const VERSION: u64 = 6;
 const EMOJI: u64 = 7;
 const DRAFT_ATTRIBUTES: u64 = 100;
+const LIMIT: u64 = 101;
 
 const TYPE_MESSAGE: u64 = 1;
 const TYPE_EDIT: u64 = 2;
@@ -87,6 +89,14 @@ impl Content {
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         write_map(self.fields())
+    }
+
+    /// Returns the bytes of a reader's copy of this change, which reaches only the messages after `limit`.
+    #[must_use]
+    pub fn to_limited_bytes(&self, limit: Seq) -> Vec<u8> {
+        let mut fields = self.fields();
+        fields.push((LIMIT, Some(Value::Number(limit.0))));
+        write_map(fields)
     }
 
     /// Returns the bytes of a draft with this content.
@@ -160,6 +170,13 @@ impl FileInfo {
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         read_file(bytes).ok()
     }
+}
+
+/// Returns the last message that the change in a body does not reach. It is zero for most.
+#[must_use]
+pub fn limit_of(body: &Body) -> Seq {
+    let read = || Map::read(body.bytes()).ok()?.optional(LIMIT)?.u64().ok();
+    Seq(body.kind().is_content().then(read).flatten().unwrap_or(0))
 }
 
 /// Returns the attributes that the bytes of a draft have, `None` if they are not derived yet.

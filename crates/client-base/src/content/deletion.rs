@@ -14,6 +14,8 @@ pub struct Deletion<'a> {
     /// Id of the deleted message.
     pub id: MessageId,
     pub removes: &'a [RemovedMessage],
+    /// The last message that the deletion does not reach: see [`crate::limit_of`].
+    pub limit: Seq,
 }
 
 impl Deletion<'_> {
@@ -25,6 +27,7 @@ impl Deletion<'_> {
             matches!(content, Some(Content::Edit { target: Reference::Sent { id, .. }, .. }) if id == self.id)
         };
         from == self.author
+            && (self.limit == Seq::ZERO || seq > self.limit)
             && (self.removes.contains(&RemovedMessage::new(seq, id))
                 || self.by == self.author && (id == self.id || is_edit()))
     }

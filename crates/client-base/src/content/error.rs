@@ -29,6 +29,10 @@ pub enum ContentError {
     TooManyEdits,
     #[error("the server has dropped the upload, after two days or in a restore: send the file again")]
     UploadGone,
+    #[error(
+        "this message is from before new keys: nobody can edit it, and all else needs a member who gives the earlier messages back"
+    )]
+    BeforeNewKeys,
 }
 
 impl ContentError {
@@ -43,6 +47,7 @@ impl ContentError {
             Self::UnknownMessage => "unknown_message",
             Self::TooManyEdits => "too_many_edits",
             Self::UploadGone => "upload_gone",
+            Self::BeforeNewKeys => "before_new_keys",
         }
     }
 }

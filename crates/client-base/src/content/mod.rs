@@ -18,6 +18,7 @@ mod media_type;
 mod model;
 mod shown;
 
+pub use cbor::limit_of;
 pub use deletion::Deletion;
 pub use draft::Draft;
 pub use error::ContentError;

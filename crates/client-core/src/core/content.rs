@@ -2,10 +2,10 @@
 
 use std::task::Poll;
 
-use iris_client_base::{Deletion, has_ended};
-use iris_types::limits::UNCHECKED_DELETIONS_MAX;
+use iris_client_base::{Deletion, has_ended, limit_of};
+use iris_types::limits::UNCHECKED_CHANGES_MAX;
 use iris_types::request::HistoryPage;
-use iris_types::{Body, BodyKind, ConversationId, InboxMessage, MessageId, Timestamp, UserId};
+use iris_types::{Body, BodyKind, ConversationId, InboxMessage, MessageId, Seq, Timestamp, UserId};
 
 use crate::turn_outputs::AfterStored;
 use crate::{
@@ -30,16 +30,17 @@ impl ClientCore {
         if is_void || body.kind() != BodyKind::CONTENT {
             return;
         }
-        let needs_check = is_foreign && matches!(content, Content::Deletion { .. });
+        let limit = limit_of(body);
+        let needs_check = is_foreign && matches!(content, Content::Deletion { .. }) || limit > Seq::ZERO;
         let with = with.target(*conversation);
         let notice =
             ClientEvent::Changed { with, from: from.clone(), seq: *seq, id: *id, sent_at: *sent_at, content };
         if !needs_check {
             self.outputs.then(AfterStored::Event(notice));
         } else if let Some(encryption) = &mut self.encryption
-            && encryption.unchecked_deletions.len() < UNCHECKED_DELETIONS_MAX
+            && encryption.unchecked_changes.len() < UNCHECKED_CHANGES_MAX
         {
-            encryption.unchecked_deletions.push(notice);
+            encryption.unchecked_changes.push((notice, limit));
         }
     }
 
@@ -75,27 +76,20 @@ impl ClientCore {
         Some(content)
     }
 
-    /// Announces the deletions by admins that the timeline has accepted. Only the timeline knows the `seq` of their targets.
-    pub(super) fn check_deletions(&mut self) {
-        let notices = self.encryption.as_mut().map(|it| std::mem::take(&mut it.unchecked_deletions));
-        for notice in notices.unwrap_or_default() {
-            let ClientEvent::Changed {
-                with,
-                content: Content::Deletion { target: Reference::Sent { from, id } },
-                ..
-            } = &notice
-            else {
-                continue; // Only deletions are checked.
-            };
-            let name = MessageName {
-                conversation: with.conversation(&self.config.user),
-                id: *id,
-                from: from.clone(),
-            };
+    /// Announces the deletions by admins, and the changes with a limit, that the timeline has accepted. Only the timeline knows
+    /// the `seq` of their targets.
+    pub(super) fn check_changes(&mut self) {
+        let notices = self.encryption.as_mut().map(|it| std::mem::take(&mut it.unchecked_changes));
+        for (notice, limit) in notices.unwrap_or_default() {
+            let ClientEvent::Changed { with, content, .. } = &notice else { continue }; // There are no others.
+            let Some(Reference::Sent { from, id }) = content.target() else { continue };
+            let conversation = with.conversation(&self.config.user);
+            let name = MessageName { conversation, id: *id, from: from.clone() };
+            let is_deletion = matches!(content, Content::Deletion { .. });
             match (self.target_facts(with, &name), &mut self.encryption) {
-                (Poll::Pending, Some(encryption)) => encryption.unchecked_deletions.push(notice),
-                (Poll::Ready(Some(facts)), _) if facts.is_deleted => {
-                    self.outputs.then(AfterStored::Event(notice))
+                (Poll::Pending, Some(encryption)) => encryption.unchecked_changes.push((notice, limit)),
+                (Poll::Ready(Some(facts)), _) if facts.seq > limit && facts.is_deleted == is_deletion => {
+                    self.outputs.then(AfterStored::Event(notice));
                 }
                 _ => {}
             }
@@ -199,7 +193,8 @@ impl ClientCore {
             // A deletion that arrives in doubt erases nothing. The timeline marks its target.
             (Content::Deletion { .. }, _) if body.kind() == BodyKind::DOUBTFUL_CONTENT => {}
             (Content::Deletion { target: Reference::Sent { from: author, id } }, _) => {
-                let deletion = Deletion { by: from, author, id: *id, removes: &body.attributes().removes };
+                let removes = &body.attributes().removes;
+                let deletion = Deletion { by: from, author, id: *id, removes, limit: limit_of(body) };
                 self.journal_work().forget_in_journal(conversation, &deletion);
                 if let Some((keys, mut turn)) = self.keys_at(now) {
                     keys.forget_deleted(conversation, &deletion, &mut turn);

@@ -15,7 +15,7 @@ use crate::{
 enum Incomplete {
     /// An earlier message of the conversation has to be settled first.
     Earlier,
-    /// The timeline is looking for the target.
+    /// The timeline is looking for the target, or the keys for the floors.
     Target,
     Failed(Failure),
 }
@@ -151,12 +151,19 @@ impl ClientCore {
         let Poll::Ready(facts) = self.target_facts(to, &name) else { return Err(Incomplete::Target) };
         let facts = facts.ok_or(ContentError::UnknownMessage)?;
         let resolved = Reference::Sent { from: name.from.clone(), id: name.id };
+        if let Content::Deletion { target } = content {
+            target.clone_from(&resolved);
+        }
+        match self.keys_at(now).map(|(keys, mut turn)| keys.own_limit(to, content, &mut turn)) {
+            Some(Poll::Pending) => return Err(Incomplete::Target),
+            Some(Poll::Ready(limit)) if facts.seq <= limit => return Err(ContentError::BeforeNewKeys.into()),
+            _ => {}
+        }
         let mut attributes = Attributes::new();
         attributes.quiet = true;
         attributes.expires_at = facts.expires_at;
         match content {
-            Content::Deletion { target } => {
-                *target = resolved;
+            Content::Deletion { .. } => {
                 let removed = [(facts.seq, name.id)].into_iter().chain(facts.edits.iter().copied());
                 attributes.removes =
                     removed.take(REMOVES_MAX).map(|(seq, id)| RemovedMessage::new(seq, id)).collect();

@@ -3,8 +3,8 @@
 use iris_client_base::StoredKeys;
 use iris_client_keys::{Keys, Turn};
 use iris_e2ee::SecretBytes;
-use iris_types::Offset;
 use iris_types::limits::QUERIES_MAX;
+use iris_types::{Offset, Seq};
 
 use crate::timers::{self, Timers};
 use crate::turn_outputs::AfterStored;
@@ -20,8 +20,8 @@ pub(super) struct Encryption {
     pub(super) timers: Timers,
     /// Drafts of the outbox that wait until the timeline has found their targets.
     pub(super) waiting_drafts: Vec<MessageNumber>,
-    /// Events of deletions by admins, which wait until the timeline has accepted them.
-    pub(super) unchecked_deletions: Vec<ClientEvent>,
+    /// Events of changes that wait until the timeline has accepted them, each with its limit.
+    pub(super) unchecked_changes: Vec<(ClientEvent, Seq)>,
 }
 
 impl ClientCore {
@@ -48,7 +48,7 @@ impl ClientCore {
             keys,
             timers: Timers::restore(&stored.take_all(timers::PREFIX)),
             waiting_drafts: Vec::new(),
-            unchecked_deletions: Vec::new(),
+            unchecked_changes: Vec::new(),
         }));
         core
     }

@@ -17,7 +17,7 @@ impl ClientCore {
         if self.encryption.is_some() {
             self.pump_encryption(now);
             self.queue_waiting_drafts();
-            self.check_deletions();
+            self.check_changes();
         }
         self.pump_journal(now);
         self.fetch_history(now);

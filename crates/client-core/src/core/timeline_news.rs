@@ -28,13 +28,16 @@ impl EncryptionWatch {
         }
     }
 
-    /// Returns `true` if the outputs that were not searched before have a status of this device's keys.
-    fn has_new_status(&mut self, outputs: &[Output]) -> bool {
+    /// Returns `true` if the outputs that were not searched before have a status of this device's keys, or an agreement.
+    fn may_have_new_keys(&mut self, outputs: &[Output]) -> bool {
         let seen = std::mem::replace(&mut self.seen_outputs, outputs.len());
-        let is_status = |output: &Output| {
-            matches!(output, Output::Event(ClientEvent::Encryption(EncryptionEvent::Status(_))))
-        };
-        outputs.iter().skip(seen).any(is_status)
+        outputs.iter().skip(seen).any(|output| match output {
+            Output::Event(ClientEvent::Encryption(EncryptionEvent::Status(_))) => true,
+            Output::Event(ClientEvent::KeysChanged { changes, .. }) => {
+                changes.iter().any(|change| change.agreed_by.is_some())
+            }
+            _ => false,
+        })
     }
 
     /// Returns `true` if decrypted messages may have become doubtful by the event of this step, or may have ceased to be.
@@ -45,6 +48,8 @@ impl EncryptionWatch {
                 EncryptionEvent::ContactDevicesChanged { removed, .. }
                 | EncryptionEvent::OwnDevicesChanged { removed, .. },
             ) => !removed.is_empty(),
+            // The former device list may have lost a device before it ended.
+            ClientEvent::Encryption(EncryptionEvent::IdentityChanged { .. }) => true,
             ClientEvent::Done { query } => Some(*query) == self.accepting,
             _ => false,
         }
@@ -106,12 +111,12 @@ impl ClientCore {
         {
             self.outputs.then(AfterStored::Event(ClientEvent::Timeline(notice)));
         }
-        let has_new_status = self.encryption_watch.has_new_status(&self.outputs.ready);
+        let may_have_new_keys = self.encryption_watch.may_have_new_keys(&self.outputs.ready);
         // The doubt is stored with its cause, because the event does not come again after a kill.
         if self.outputs.steps().iter().any(|step| self.encryption_watch.changes_doubt(step)) {
             timeline.doubts_changed(&mut self.outputs);
         }
-        if has_new_status {
+        if may_have_new_keys {
             timeline.keys_changed(&mut self.outputs);
         }
     }

@@ -8,10 +8,10 @@ use crate::{MessageName, MessageNumber};
 
 impl Work<'_> {
     /// Forgets the messages of this device that a deletion covers. Records the name of a message that its author has deleted.
-    /// Only the timeline can check the deletion by another user.
+    /// Only the timeline can check the deletion by another user, or one with a limit.
     pub(crate) fn forget_in_journal(&mut self, conversation: ConversationId, deletion: &Deletion<'_>) {
         let author = deletion.author;
-        if deletion.by == author {
+        if deletion.by == author && deletion.limit == Seq::ZERO {
             let name = MessageName { conversation, id: deletion.id, from: author.clone() };
             self.journal.deleted.add(name, self.outputs);
         }

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::expect_used)]
 
-mod account;
+pub(crate) mod account;
 mod approval;
 mod attacks;
 mod boxes;

@@ -269,3 +269,37 @@ fn drivers_copy_of_a_message_gets_its_latest_text_and_none_once_it_is_deleted_or
     world.calm();
     assert_eq!(current(&world, 0), None);
 }
+
+#[test]
+fn date_of_a_loss_spares_earlier_texts_except_on_a_strict_device_or_if_it_is_in_the_future() {
+    for is_future in [false, true] {
+        let mut world = world_with_timelines(&["alice", "bob"]);
+        let laptop = approved(&mut world, ALICE, "laptop");
+        let strict = approved(&mut world, BOB, "strict");
+        world.devices[strict].core.set_strict(true).unwrap();
+        write(&mut world, laptop, &to("bob"), "mine");
+        world.calm();
+        let since = world.server.now.plus_millis(if is_future { 86_400_000 } else { 0 });
+        world.calm();
+        write(&mut world, laptop, &to("bob"), "the thief's");
+        let device = DeviceId::new("laptop").unwrap();
+        world.devices[ALICE].core.ask(EncryptionQuery::RemoveLostDevice { device, since }).unwrap();
+        // The date outlasts a crash before the device list has it.
+        world.is_down = true;
+        world.drain();
+        world.restart(ALICE);
+        world.is_down = false;
+        world.calm();
+        write(&mut world, ALICE, &to("bob"), "stolen");
+        let tablet = approved(&mut world, BOB, "tablet");
+        for at in [ALICE, BOB, tablet, strict] {
+            let first = if is_future || at == strict { "(doubtful) mine" } else { "mine" };
+            assert_eq!(
+                lines(&items(&mut world, at)),
+                [first, "(doubtful) the thief's", "stolen"],
+                "device {at}"
+            );
+        }
+        assert_quiet(&world);
+    }
+}

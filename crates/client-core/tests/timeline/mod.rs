@@ -5,6 +5,7 @@
 mod clocks;
 mod encrypted;
 mod fetching;
+mod new_identities;
 mod reading;
 
 use iris_client_core::{

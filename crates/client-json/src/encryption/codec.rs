@@ -18,6 +18,10 @@ impl EventCodec {
             user: change.user.to_string(),
             at: change.at.0,
             after: change.after.0,
+            past_closed: change.is_past_closed.then_some(true),
+            can_agree: change.can_agree.then_some(true),
+            added: (!change.added.is_empty()).then(|| names(&change.added)),
+            agreed_by: change.agreed_by.as_ref().map(UserId::to_string),
         });
         Event::KeysChanged(event::KeysChanged { conversation, with, group, changes: changes.collect() })
     }

@@ -154,6 +154,22 @@ pub struct KeyChange {
     pub user: String,
     pub at: u64,
     pub after: u64,
+    /// The new keys lack earlier messages that the user had. This and the following fields are only on a user's last change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub past_closed: Option<bool>,
+    /// The command `agree` can give such messages back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub can_agree: Option<bool>,
+    /// The users whom the new keys have added. They lack the same messages, and an agreement covers them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub added: Option<Vec<String>>,
+    /// The member who has given earlier messages back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub agreed_by: Option<String>,
 }
 
 /// Reason why a message stays in the outbox. `name` is for programs, and `reason` is a sentence for the user.

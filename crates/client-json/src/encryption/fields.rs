@@ -1,6 +1,7 @@
 //! Fields of the commands about encryption, and their conversion into queries.
 
 use iris_client_core::{EncryptionQuery, RecoveryKey};
+use iris_types::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -23,6 +24,8 @@ pub(crate) struct Remove {
     #[serde(default)]
     #[cfg_attr(test, ts(as = "Option<bool>"))]
     lost: bool,
+    /// The time until which the user had a lost device for sure. Only what it has sent since is marked.
+    since: Option<u64>,
 }
 
 #[derive(Deserialize)]
@@ -65,6 +68,16 @@ pub(crate) struct Strict {
     on: Option<bool>,
 }
 
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Agree {
+    conversation: Option<String>,
+    with: Option<String>,
+    group: Option<String>,
+    user: String,
+}
+
 /// Parses the JSON fields of the command `name` about encryption. Fails for other names.
 pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
     match name {
@@ -76,6 +89,10 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         "allow_plain" => {
             let Switch { conversation, with, group, on } = read(fields)?;
             Ok(Command::About(place(conversation, with, group)?, About::AllowPlain(on)))
+        }
+        "agree" => {
+            let Agree { conversation, with, group, user: name } = read(fields)?;
+            Ok(Command::About(place(conversation, with, group)?, About::Agree(user("user", &name)?)))
         }
         "recovery_create" => {
             let RecoveryCreate { current, key } = read(fields)?;
@@ -97,8 +114,12 @@ fn query(name: &str, fields: Value) -> Result<EncryptionQuery, BadCommand> {
         "device_approve" => EncryptionQuery::Approve { code: read::<Approve>(fields)?.code },
         "device_refuse" => EncryptionQuery::Refuse { device: device(&read::<OneDevice>(fields)?.device)? },
         "device_remove" => {
-            let Remove { device: name, lost } = read(fields)?;
-            EncryptionQuery::RemoveDevice { device: device(&name)?, is_lost: lost }
+            let Remove { device: name, lost, since } = read(fields)?;
+            match since.map(Timestamp) {
+                None => EncryptionQuery::RemoveDevice { device: device(&name)?, is_lost: lost },
+                Some(since) if lost => EncryptionQuery::RemoveLostDevice { device: device(&name)?, since },
+                Some(_) => return Err(bad("since", "only a lost device has a date: add \"lost\": true")),
+            }
         }
         "recover" => EncryptionQuery::Recover { key: recovery_key("key", &read::<Recover>(fields)?.key)? },
         "approval_request" => without_fields(fields, EncryptionQuery::RequestApproval)?,

@@ -114,6 +114,7 @@ fn fields_of(command: &str) -> Object {
         "recovery_create" => Object::of::<encryption::RecoveryCreate>(),
         "recover" => Object::of::<encryption::Recover>(),
         "contact_compared" => Object::of::<encryption::Compared>(),
+        "agree" => Object::of::<encryption::Agree>(),
         "strict" => Object::of::<encryption::Strict>(),
         "conversation_encryption" | "fetch_history" => Object::of::<Conversation>(),
         "devices" | "blocked" | "losses" | "encryption" | "device_keys" | "approval_request"

@@ -176,6 +176,10 @@ pub enum EncryptionFailure {
     KeysUnavailable,
     #[error("you have yet to confirm who belongs in this group: look at its members and admit them first")]
     Unconfirmed,
+    #[error(
+        "you do not have the messages that this person lacks: ask somebody who has been in this chat longer"
+    )]
+    NoEarlierKeys,
 }
 
 impl EncryptionFailure {
@@ -197,6 +201,7 @@ impl EncryptionFailure {
             Self::NotMember => "not_member",
             Self::KeysUnavailable => "keys_unavailable",
             Self::Unconfirmed => "unconfirmed",
+            Self::NoEarlierKeys => "no_earlier_keys",
         }
     }
 }

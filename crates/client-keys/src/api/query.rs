@@ -3,7 +3,7 @@
 use std::fmt;
 
 use iris_e2ee::RecoveryKey;
-use iris_types::{ConversationId, DeviceId, Target, UserId};
+use iris_types::{ConversationId, DeviceId, Target, Timestamp, UserId};
 
 /// A query about encryption. It ends with the event that its variant names, or else with the event `Done`.
 /// It fails with [`crate::EncryptionEvent::Failed`], or with the event `QueryFailed` if the server refuses it.
@@ -22,6 +22,9 @@ pub enum EncryptionQuery {
     /// A plain `RevokeDevice` does the same with `false`. A device signs out by removing itself, and
     /// the event `Stopped` can then take the place of the answer.
     RemoveDevice { device: DeviceId, is_lost: bool },
+    /// Removes a lost device that the user had for sure until `since`. Only what it has sent from then on is marked. A time in
+    /// the future marks everything.
+    RemoveLostDevice { device: DeviceId, since: Timestamp },
     /// Makes a recovery key. If the user has one, only that key, as `current`, can replace it. Ends with
     /// [`crate::EncryptionEvent::RecoveryKey`].
     CreateRecoveryKey { current: Option<RecoveryKey> },
@@ -47,6 +50,9 @@ pub enum EncryptionQuery {
     /// Lets a user into the MLS group who is in the server's roster, but whom no member has admitted. For an unconfirmed
     /// user, it confirms all whom the last answer to [`Self::Conversation`] has listed as such.
     Admit { group: ConversationId, user: UserId },
+    /// Gives the earlier messages of a conversation back to a member who has started over, and to those whom that member has
+    /// added since. Whoever has a recovery link can start over, so only a person who has made sure may ask for this.
+    Agree { with: Target, user: UserId },
 }
 
 /// Writes only the name, because some fields are secrets.
@@ -58,6 +64,7 @@ impl fmt::Debug for EncryptionQuery {
             Self::Approve { .. } => "Approve",
             Self::Refuse { .. } => "Refuse",
             Self::RemoveDevice { .. } => "RemoveDevice",
+            Self::RemoveLostDevice { .. } => "RemoveLostDevice",
             Self::CreateRecoveryKey { .. } => "CreateRecoveryKey",
             Self::Recover { .. } => "Recover",
             Self::RequestApproval => "RequestApproval",
@@ -68,6 +75,7 @@ impl fmt::Debug for EncryptionQuery {
             Self::Conversation { .. } => "Conversation",
             Self::AllowPlainText { .. } => "AllowPlainText",
             Self::Admit { .. } => "Admit",
+            Self::Agree { .. } => "Agree",
         })
     }
 }

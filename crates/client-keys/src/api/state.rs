@@ -133,11 +133,19 @@ pub struct KeyChange {
     pub user: UserId,
     pub at: Timestamp,
     pub after: Seq,
+    /// `true` if the new keys lack earlier messages that the user had. This and the following are set on a user's last change.
+    pub is_past_closed: bool,
+    /// `true` if this device's user can give such messages back, by [`super::EncryptionQuery::Agree`].
+    pub can_agree: bool,
+    /// The users whom the new keys have added. They lack the same messages, and an agreement covers them.
+    pub added: Vec<UserId>,
+    /// The member who has given earlier messages back.
+    pub agreed_by: Option<UserId>,
 }
 
 impl KeyChange {
     #[must_use]
     pub const fn new(user: UserId, at: Timestamp, after: Seq) -> Self {
-        Self { user, at, after }
+        Self { user, at, after, is_past_closed: false, can_agree: false, added: Vec::new(), agreed_by: None }
     }
 }

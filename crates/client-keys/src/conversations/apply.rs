@@ -82,7 +82,11 @@ impl Conversation {
         };
         match applied {
             Err(Failure::Halt(halt)) => return Err(halt),
-            Err(Failure::Invalid) => self.report_invalid(w, event),
+            Err(Failure::Invalid) => {
+                // The device has not followed the admissions from a root key that it has had under this number.
+                self.unsaved.admissions |= self.known_roots.hashes.remove(&event.number).is_some();
+                self.report_invalid(w, event);
+            }
             Ok(()) => {}
         }
         self.drop_own_event(w);
@@ -282,6 +286,7 @@ impl Conversation {
         for user in self.users_with_short_lists(w, &admissions) {
             w.cx.report_cut_list(user);
         }
+        self.carry_floors(w, event, header.is_first(), &admissions);
         self.carry_identities(w, &admissions);
         self.carry_known_users(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
@@ -309,6 +314,7 @@ impl Conversation {
         let admissions = self.admissions.as_ref()?;
         let own = admissions.users.get(w.me).filter(|_| !self.record.departed.contains(w.me))?;
         let is_same = !own.has_other_identity(w.users.own().map(|own| ListMark::of(own.list)));
-        own.since.or(admissions.history_from).filter(|_| is_same)
+        let since = own.since.or(admissions.history_from).filter(|_| is_same)?;
+        Some(self.floors.reach(w.me, since))
     }
 }

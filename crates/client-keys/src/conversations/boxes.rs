@@ -10,6 +10,7 @@ use iris_types::{KeyEventNumber, Target, Timestamp, UserId};
 use super::fields::{Field, put};
 use super::halt::{Halt, Step};
 use super::state::boxes::{Boxes, Reach};
+use super::state::floors::KnownFloors;
 use super::state::roster::Roster;
 use super::state::{Conversation, Work};
 use crate::FirstKey;
@@ -68,21 +69,25 @@ impl Conversation {
     pub(super) fn plan_boxes(&mut self, w: &mut Work<'_>, next: &Admissions) -> Step<Vec<PlannedBox>> {
         let is_for_all =
             self.has_sends || self.planning.is_regular || next.users.len() <= SMALL_CONVERSATION_USERS_MAX;
+        let floors = self.floors_after(w, next);
         let mut planned = Vec::new();
         for (BoxKey { key, .. }, terms) in self.addressees(w, next) {
-            let is_first = self.is_first_box(w, key);
-            if is_first || is_for_all {
-                planned.push((key.clone(), self.granted_from(key.user(), terms).filter(|_| is_first)));
+            let from = self.granted_from(&floors, key.user(), terms);
+            let earlier = from.map(|from| self.history_box(key.user(), from)).unwrap_or_default();
+            let is_first = earlier.is_empty() && self.is_first_box(w, key);
+            if is_first || is_for_all || !earlier.is_empty() {
+                planned.push((PlannedBox { key: key.clone(), earlier }, from.filter(|_| is_first)));
             }
         }
         if let Some(oldest) = planned.iter().filter_map(|(_, from)| *from).min() {
             self.read_earlier_roots(w, oldest)?;
         }
         let roots = std::mem::take(&mut self.planning.earlier_roots);
-        let boxes = planned.into_iter().map(|(key, from)| {
-            w.users.use_invitation(key.user(), &mut w.cx);
+        let boxes = planned.into_iter().map(|(mut planned, from)| {
+            w.users.use_invitation(planned.key.user(), &mut w.cx);
             let granted = from.into_iter().flat_map(|from| roots.range(from..).rev());
-            PlannedBox { key, earlier: granted.filter_map(|(_, root)| root.clone()).collect() }
+            planned.earlier.extend(granted.filter_map(|(_, root)| root.clone()));
+            planned
         });
         Ok(boxes.collect())
     }
@@ -136,9 +141,14 @@ impl Conversation {
     }
 
     /// Returns the first key epoch whose root key a member may get, as for a request.
-    fn granted_from(&self, user: &UserId, terms: Admission) -> Option<KeyEventNumber> {
+    pub(super) fn granted_from(
+        &self,
+        floors: &KnownFloors,
+        user: &UserId,
+        terms: Admission,
+    ) -> Option<KeyEventNumber> {
         let trusted = self.trusted.as_ref().map(|trusted| trusted.first_epoch(user, terms.list));
-        terms.since.map(|since| since.max(trusted.unwrap_or_default()))
+        terms.since.map(|since| floors.reach(user, since).max(trusted.unwrap_or_default()))
     }
 
     /// Reads from the key backup the newest root keys from `oldest` on. Only those count that this device has had from MLS,
@@ -152,8 +162,7 @@ impl Conversation {
                     Lookup::Missing => None,
                     Lookup::Pending => return Err(Halt::Server),
                 };
-                let root =
-                    root.filter(|root| root.key_event() == *number && self.known_roots.is_from_mls(root));
+                let root = root.filter(|root| root.key_event() == *number && self.has_followed(root));
                 self.planning.earlier_roots.insert(*number, root);
             }
         }

@@ -4,17 +4,24 @@ use bytes::Bytes;
 use iris_client_base::{Content, Deletion, placeholder};
 use iris_e2ee::Decrypted;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Attributes, Body, BodyKind, ConversationId, InboxMessage, Timer};
+use iris_types::{Attributes, Body, BodyKind, ConversationId, InboxMessage, Seq, Timer};
 
 use super::halt::{Halt, Step};
 use super::held::Patience;
 use super::state::{Conversation, Work};
 use crate::{Keys, Turn};
 
-/// Returns the local body for decrypted content of kind 2. `attributes` are those that the server has delivered.
-pub(super) fn content_body(message: &Decrypted, attributes: &Attributes, is_doubtful: bool) -> Body {
+/// Returns the local body for decrypted content of kind 2. `attributes` are those that the server has delivered. `limit_of`
+/// returns the last message that a change does not reach.
+pub(super) fn content_body(
+    message: &Decrypted,
+    attributes: &Attributes,
+    is_doubtful: bool,
+    limit_of: &dyn Fn(&Content) -> Seq,
+) -> Body {
     let bytes = message.content.bytes();
-    let is_void = match Content::from_bytes(bytes) {
+    let content = Content::from_bytes(bytes);
+    let is_void = match content {
         None | Some(Content::Unknown { target: None, text: None }) => {
             return placeholder(BodyKind::UNSUPPORTED);
         }
@@ -28,7 +35,12 @@ pub(super) fn content_body(message: &Decrypted, attributes: &Attributes, is_doub
         return placeholder(BodyKind::REJECTED).with_attributes(quiet);
     }
     let kind = if is_doubtful { BodyKind::DOUBTFUL_CONTENT } else { BodyKind::CONTENT };
-    Body::new(kind, Bytes::copy_from_slice(bytes)).unwrap_or_else(|_| placeholder(BodyKind::UNSUPPORTED))
+    let change = content.filter(|content| content.target().is_some());
+    let bytes = match change.as_ref().map(|change| (change, limit_of(change))) {
+        Some((change, limit)) if limit > Seq::ZERO => change.to_limited_bytes(limit).into(),
+        _ => Bytes::copy_from_slice(bytes),
+    };
+    Body::new(kind, bytes).unwrap_or_else(|_| placeholder(BodyKind::UNSUPPORTED))
 }
 
 /// Returns a local body with the attributes of the body that the server has delivered, unless it has its own.

@@ -13,6 +13,7 @@ use super::content::content_body;
 use super::encrypted::{Decryption, Encrypted, Source};
 use super::halt::{Halt, Step};
 use super::marks::{Keys, Verified};
+use super::state::resets::identity_of;
 use super::state::{Conversation, Work};
 use crate::Alarm;
 use crate::users::{Lookup, Moment};
@@ -39,6 +40,10 @@ impl Conversation {
         // The server accepts only messages that name its last key event. So a removed member cannot write any more.
         if let (Source::Inbox { has_read_log }, true) = (source, named < self.record.named) {
             return Ok(if has_read_log { self.reject(w, message) } else { Decryption::Withheld });
+        }
+        // A sender key can be used once, so the floors come first. An honest change of a message is quiet.
+        if message.body.attributes().quiet && !w.users.former_lists(message.from).is_empty() {
+            self.complete_floors(w)?;
         }
         let number = self.epoch_number(named).filter(|_| source != Source::History);
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
@@ -107,13 +112,20 @@ impl Conversation {
     ) -> Step<Decryption> {
         Ok(match attempt {
             Ok(verified) => {
+                let is_former = w.users.is_former(message.from, verified.identity);
+                if is_former && matches!(keys, Keys::Root(_)) {
+                    self.complete_floors(w)?;
+                }
                 let is_doubtful = self.is_doubtful(w, message, &verified, keys, source)?;
-                if w.users.is_former(message.from, verified.identity) {
+                if is_former {
                     self.former_text_read(message.from, verified.identity, message.seq);
                 }
                 let body = match verified.message.content.kind() {
                     ContentKind::CBOR => {
-                        content_body(&verified.message, message.body.attributes(), is_doubtful)
+                        let identity = identity_of(verified.identity);
+                        let limit_of =
+                            |change: &_| self.limit_of(w, message.from, identity, message.named(), change);
+                        content_body(&verified.message, message.body.attributes(), is_doubtful, &limit_of)
                     }
                     _ => body_of(&verified.message, is_doubtful),
                 };

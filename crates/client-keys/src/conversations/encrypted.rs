@@ -1,19 +1,26 @@
 //! A received message that is encrypted, and the results of an attempt to decrypt it.
 
 use iris_e2ee::TranscriptMark;
-use iris_types::{Body, InboxMessage, KeyEventNumber, MessageId, Seq, UserId};
+use iris_types::{Body, InboxMessage, KeyEventNumber, MessageId, Seq, Timestamp, UserId};
 
 /// A message with a body of the kind `ENCRYPTED`.
 pub(super) struct Encrypted<'a> {
     pub(super) seq: Seq,
     pub(super) id: MessageId,
     pub(super) from: &'a UserId,
+    pub(super) sent_at: Timestamp,
     pub(super) body: &'a Body,
 }
 
 impl<'a> Encrypted<'a> {
     pub(super) fn of(message: &'a InboxMessage) -> Self {
-        Self { seq: message.seq, id: message.id, from: &message.from, body: &message.body }
+        Self {
+            seq: message.seq,
+            id: message.id,
+            from: &message.from,
+            sent_at: message.sent_at,
+            body: &message.body,
+        }
     }
 
     /// Returns the key event that the message names, 0 if it is too short for that.

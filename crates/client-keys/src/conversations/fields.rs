@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use iris_e2ee::{
-    Admissions, CollectTree, KeysRequested, ListMark, Malformed, Member, Pending, PublicKey, Reader,
+    Admissions, CollectTree, Floors, KeysRequested, ListMark, Malformed, Member, Pending, PublicKey, Reader,
     SecretBytes, Stored, Transcript, Writer,
 };
 use iris_types::{
@@ -57,6 +57,7 @@ fields! {
     Body: |v, w| w.sized(v.bytes()), |r| Body::new(BodyKind::ENCRYPTED, Bytes::get(r)?).map_err(|_| r.malformed());
     ListMark: |v, w| ListMark::write(Some(*v), w), |r| ListMark::read(r)?.ok_or(r.malformed());
     Admissions: |v, w| w.sized(&v.encode()), |r| Admissions::decode(r.sized()?);
+    Floors: |v, w| w.sized(&v.encode()), |r| Floors::decode(r.sized()?);
     KeysRequested: |v, w| v.write(w), |r| KeysRequested::read(r);
     Transcript: |v, w| w.sized(&v.to_stored()), |r| Transcript::from_stored(r.sized()?);
     Pending: |v, w| w.sized(&v.to_stored()), |r| Pending::from_stored(r.sized()?);

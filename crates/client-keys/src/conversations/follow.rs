@@ -12,6 +12,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, KeyEventNumber, Seq, Target, UserId};
 
 use super::halt::{Halt, Step};
+use super::state::floors::KnownFloors;
 use super::state::reading::Reading;
 use super::state::{Conversation, Record, Trusted, Work};
 use super::tag::Asked;
@@ -223,6 +224,7 @@ impl Conversation {
             self.trusted.iter().for_each(|trusted| trusted.limit(&mut admissions));
             self.trusted = Some(Trusted { admissions, last, is_applied: false });
         }
+        self.floors.replace(KnownFloors::default());
         let old = std::mem::take(self.change());
         self.record = Record {
             encrypted_after: old.encrypted_after,

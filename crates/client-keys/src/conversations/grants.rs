@@ -2,8 +2,9 @@
 //!
 //! The current admissions do not show that, because this device may have begun at false ones. But a root key proves the
 //! admissions of its own key event. So the key log is read again from there, until valid key events grant the root key.
+//! The floors are derived on the way.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 use iris_e2ee::{EpochHeader, ListMark, RootKey};
 use iris_types::keys::{KeyEvent, KeyLogFrom, KeyRequest, ReadKeyLog};
@@ -11,68 +12,93 @@ use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::{KeyEventNumber, UserId};
 
 use super::apply::Failure;
+use super::floors::{follow_floors, succession};
 use super::follow::{begins_epoch, slot};
 use super::halt::Step;
-use super::state::reading::GrantCheck;
+use super::state::reading::{GrantCheck, Grants, Walk};
 use super::state::{Conversation, Work};
 use super::tag::Asked;
 use crate::Alarm;
 
 impl Conversation {
-    /// Returns those of `roots` that were granted to `asker`. The current admissions grant all of them, so any other
-    /// result shows a false key log.
+    /// Returns `true` if the device has had a root key from MLS, and has followed the admissions and floors from there. Such a
+    /// root key needs no check.
+    pub(super) fn has_followed(&self, root: &RootKey) -> bool {
+        (self.floors.followed_from..=self.last()).contains(&root.key_event())
+            && self.known_roots.is_from_mls(root)
+    }
+
+    /// Returns those of `roots` that were granted to `asker`. The current admissions grant all of them. So if the key log
+    /// does not, it is false. Only a floor withholds a root key without an alarm.
     pub(super) fn granted_roots(
         &mut self,
         w: &mut Work<'_>,
         asker: (UserId, ListMark),
         roots: BTreeMap<KeyEventNumber, RootKey>,
     ) -> Step<Vec<RootKey>> {
-        let Some(&first) = roots.keys().next() else { return Ok(Vec::new()) }; // Nothing needs a check.
+        let grants = self.check_grants(w, asker, roots.clone())?;
+        // The device's own root keys can be from key events that a restore has lost.
+        let is_refused = |root: &&RootKey| {
+            !grants.signed.contains(&root.key_event()) && !self.known_roots.is_from_mls(root)
+        };
+        if let Some(refused) = roots.values().find(is_refused)
+            && let Some(check) = self.reading.grants.take()
+        {
+            self.drop_unproven_users(w, &check, refused.key_event());
+            return Ok(Vec::new());
+        }
+        Ok(roots.into_values().filter(|root| grants.granted.contains(&root.key_event())).collect())
+    }
+
+    /// Reads the key log from the first of `roots` on, and returns those that it grants to `asker`.
+    pub(super) fn check_grants(
+        &mut self,
+        w: &mut Work<'_>,
+        asker: (UserId, ListMark),
+        roots: BTreeMap<KeyEventNumber, RootKey>,
+    ) -> Step<Grants> {
+        let Some(&first) = roots.keys().next() else { return Ok(Grants::default()) }; // Nothing needs a check.
         let is_same = |check: &GrantCheck| check.asker == asker && check.roots.keys().eq(roots.keys());
         let mut check = self.reading.grants.take().filter(is_same).unwrap_or_else(|| GrantCheck {
             asker,
             roots,
-            after: KeyEventNumber(first.0.saturating_sub(1)),
+            walk: Walk { after: KeyEventNumber(first.0.saturating_sub(1)), ..Walk::default() },
             end: self.last(),
-            events: VecDeque::new(),
-            admissions: None,
             proven: Vec::new(),
-            granted: Vec::new(),
+            grants: Grants::default(),
         });
-        let result = self.check_grants(w, &mut check);
-        let refused = check.roots.keys().find(|epoch| !check.granted.contains(epoch));
-        if let (Ok(()), Some(&number)) = (&result, refused) {
-            self.drop_unproven_users(w, &check, number);
-            return Ok(Vec::new());
-        }
-        let roots = result.map(|()| check.roots.values().cloned().collect());
+        let result = self.walk_to_grants(w, &mut check).map(|()| check.grants.clone());
         self.reading.grants = Some(check);
-        roots
+        result
     }
 
-    fn check_grants(&mut self, w: &mut Work<'_>, check: &mut GrantCheck) -> Step {
-        while check.after < check.end && check.granted.len() < check.roots.len() {
-            let Some(event) = check.events.front().cloned() else {
-                let (from, limit) = (KeyLogFrom::After(check.after), PAGE_ITEMS_MAX as u16);
-                let read = KeyRequest::ReadKeyLog(ReadKeyLog { target: self.target.clone(), from, limit });
-                return Err(self.request(w, Asked::Earlier(check.after), read));
+    fn walk_to_grants(&mut self, w: &mut Work<'_>, check: &mut GrantCheck) -> Step {
+        while check.walk.after < check.end
+            && !check.walk.is_cut
+            && check.grants.granted.len() < check.roots.len()
+        {
+            let Some(event) = check.walk.events.front().cloned() else {
+                let from = KeyLogFrom::After(check.walk.after);
+                let read = ReadKeyLog { target: self.target.clone(), from, limit: PAGE_ITEMS_MAX as u16 };
+                return Err(self.request(w, Asked::Earlier(check.walk.after), KeyRequest::ReadKeyLog(read)));
             };
             if begins_epoch(&event) {
                 self.check_epoch(w, check, &event)?;
             }
-            check.after = event.number;
-            check.events.pop_front();
-            self.reading.ranges.clear();
+            check.walk.advance();
+            self.reading.ranges.retain(|(number, ..), _| *number != event.number);
         }
         Ok(())
     }
 
     fn check_epoch(&self, w: &mut Work<'_>, check: &mut GrantCheck, event: &KeyEvent) -> Step {
-        let valid = match check.admissions.as_ref().map(|it| self.check_admissions(w, event, Some(it))) {
+        let walk = &mut check.walk;
+        let mut next = match walk.admissions.as_ref().map(|it| self.check_admissions(w, event, Some(it))) {
             Some(Ok(signed)) => Some(signed.admissions),
             Some(Err(Failure::Halt(halt))) => return Err(halt),
             Some(Err(Failure::Invalid)) | None => None,
         };
+        let is_valid = next.is_some();
         let header = check.roots.get(&event.number).and_then(|root| {
             let header = EpochHeader::decode(slot(self.id, event), &event.head).ok();
             header.filter(|header| header.is_proven_by(root))
@@ -82,11 +108,13 @@ impl Conversation {
             && let Ok(admissions) = header.admissions(&bytes)
         {
             // The server may know this root key. So its proof says nothing about the earlier ones.
-            check.proven.retain(|_| valid.is_some());
+            check.proven.retain(|_| is_valid);
             check.proven.push(event.number);
-            check.admissions = Some(admissions);
-        } else if valid.is_some() {
-            check.admissions = valid;
+            next = Some(admissions);
+        }
+        if let Some(next) = next {
+            follow_floors(w.users, &mut walk.floors, &succession(event, &next), is_valid);
+            walk.admissions = Some(next);
         }
         check.grant();
         Ok(())
@@ -96,7 +124,7 @@ impl Conversation {
     fn drop_unproven_users(&mut self, w: &mut Work<'_>, check: &GrantCheck, number: KeyEventNumber) {
         let (asker, _) = &check.asker;
         w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author: asker.clone() });
-        let proven = check.admissions.as_ref().filter(|_| check.proven.contains(&number));
+        let proven = check.walk.admissions.as_ref().filter(|_| check.proven.contains(&number));
         let is_unknown = |user: &&UserId| {
             *user != w.me && (*user == asker || proven.is_none_or(|it| !it.users.contains_key(*user)))
         };

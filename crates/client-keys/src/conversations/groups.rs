@@ -145,6 +145,9 @@ impl Conversation {
             }
             is_read.then_some(()).ok_or(Halt::Server)?;
             self.answer_state(w, &roster);
+            // The lines about changed keys say who lacks the earlier messages.
+            self.reading.replay.is_wanted |=
+                roster.users.keys().any(|user| !w.users.former_lists(user).is_empty());
         }
         Ok(())
     }
@@ -200,7 +203,7 @@ impl Conversation {
         self.repeat_resets(w);
     }
 
-    fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
+    pub(super) fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
         match &query {
             GroupQuery::Admit(user) | GroupQuery::Held(user) => {
                 self.change().admitting.insert(user.clone(), None);
@@ -395,26 +398,40 @@ impl Keys {
             }
             queries.push(WaitingQuery::Ended(number));
             self.conversations.changes.remove(&number);
-            self.with_conversation(target, turn, |_, w| match result {
-                Ok(()) | Err(Halt::Waits(WaitReason::Unconfirmed { .. })) if matches!(&query, GroupQuery::Admit(user) if admitted.contains(user)) => {
-                    w.cx.done(number)
-                }
-                Ok(()) => w.cx.fail(number, EncryptionFailure::NotMember),
-                Err(Halt::Refused(refusal)) => w.cx.refuse(number, *refusal),
-                Err(Halt::Waits(reason)) if reason.is_old_server(w.me) => {
-                    w.cx.refuse(number, ErrorCode::UnknownOpcode.into())
-                }
-                Err(Halt::Waits(WaitReason::NoKeys { .. })) => w.cx.fail(number, EncryptionFailure::NoKeys),
-                Err(Halt::Waits(WaitReason::NotApproved)) => {
-                    w.cx.fail(number, EncryptionFailure::NotApproved)
-                }
-                Err(Halt::Waits(WaitReason::IdentityChanged { .. })) => {
-                    w.cx.fail(number, EncryptionFailure::SafetyNumberChanged)
-                }
-                Err(Halt::Waits(WaitReason::Unconfirmed { .. })) => w.cx.fail(number, EncryptionFailure::Unconfirmed),
-                Err(_) => w.cx.fail(number, EncryptionFailure::KeysUnavailable),
+            self.with_conversation(target, turn, |conversation, w| {
+                let failure = if query == GroupQuery::Agree { conversation.end_agreement() } else { None };
+                let is_done = match &query {
+                    GroupQuery::Admit(user) => admitted.contains(user),
+                    query => *query == GroupQuery::Agree && result.is_ok() && failure.is_none(),
+                };
+                end_waiting_query(w, number, result, is_done, failure);
             });
         }
         queries
+    }
+}
+
+/// Gives a query its last event. `is_done` is `true` if the key log has what the query wanted.
+fn end_waiting_query(
+    w: &mut Work<'_>,
+    number: QueryNumber,
+    result: &Step,
+    is_done: bool,
+    failure: Option<EncryptionFailure>,
+) {
+    match result {
+        Ok(()) | Err(Halt::Waits(WaitReason::Unconfirmed { .. })) if is_done => w.cx.done(number),
+        Ok(()) => w.cx.fail(number, failure.unwrap_or(EncryptionFailure::NotMember)),
+        Err(Halt::Refused(refusal)) => w.cx.refuse(number, *refusal),
+        Err(Halt::Waits(reason)) if reason.is_old_server(w.me) => {
+            w.cx.refuse(number, ErrorCode::UnknownOpcode.into())
+        }
+        Err(Halt::Waits(WaitReason::NoKeys { .. })) => w.cx.fail(number, EncryptionFailure::NoKeys),
+        Err(Halt::Waits(WaitReason::NotApproved)) => w.cx.fail(number, EncryptionFailure::NotApproved),
+        Err(Halt::Waits(WaitReason::IdentityChanged { .. })) => {
+            w.cx.fail(number, EncryptionFailure::SafetyNumberChanged)
+        }
+        Err(Halt::Waits(WaitReason::Unconfirmed { .. })) => w.cx.fail(number, EncryptionFailure::Unconfirmed),
+        Err(_) => w.cx.fail(number, EncryptionFailure::KeysUnavailable),
     }
 }

@@ -16,8 +16,14 @@ use super::state::{Conversation, Work};
 use crate::{Keys, Turn};
 
 fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
-    let HistoryEntry { seq, id, from, body, .. } = entry;
-    (body.kind() == BodyKind::ENCRYPTED).then_some(Encrypted { seq: *seq, id: *id, from, body })
+    let HistoryEntry { seq, id, from, sent_at, body } = entry;
+    (body.kind() == BodyKind::ENCRYPTED).then_some(Encrypted {
+        seq: *seq,
+        id: *id,
+        from,
+        sent_at: *sent_at,
+        body,
+    })
 }
 
 impl Conversation {

@@ -12,6 +12,7 @@ use iris_types::planted::{Bug, is_planted};
 use super::apply::lists_of;
 use super::encrypted::{Encrypted, Source};
 use super::halt::Step;
+use super::state::resets::identity_of;
 use super::state::{Conversation, Work};
 use crate::users::Users;
 
@@ -45,12 +46,17 @@ impl Conversation {
         let Decrypted { device, key, withdrawn, .. } = &verified.message;
         let is_former = w.users.is_former(user, verified.identity);
         let is_new = source != Source::History;
-        if *withdrawn == Some(Withdrawal::Lost) && !is_planted(Bug::LostDeviceUnmarked)
+        // The time of a message is the server's word, which a strict device does not take. The time in its id is the thief's.
+        let is_spared =
+            |since| message.sent_at < since && !w.users.is_strict() && !is_planted(Bug::DateOfLossIgnored);
+        let is_lost = matches!(*withdrawn, Some(Withdrawal::Lost(since)) if !is_spared(since));
+        if is_lost && !is_planted(Bug::LostDeviceUnmarked)
             || is_new
                 && self.is_dropping(user, message.seq)
                 && !self.known_users.may_be_back(w.users, user, verified.identity)
             || (is_new || !is_former) && w.users.blocks_sending(user)
             || is_former && w.users.doubts_former(user, verified.identity)
+            || is_former && self.floors.rules_out(user, identity_of(verified.identity), message.seq)
         {
             return Ok(true);
         }

@@ -8,12 +8,14 @@
 //! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
 //! - `readers.rs`: the admitted users, compared with those whom the application shows.
 //! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
+//! - `floors.rs`, `agree.rs`: the rights of a new identity over earlier messages.
 //! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `ciphertext.rs`, `receive.rs`, `history.rs`, `held.rs`, `encrypted.rs`, `decrypt.rs`, `kept.rs`: messages.
 //! - `content.rs`: content beyond plain text, and stubs.
 //! - `repeats.rs`: the part of encryption in the repair of a restore.
 
+mod agree;
 mod announce;
 mod apply;
 mod boxes;
@@ -25,6 +27,7 @@ mod earlier;
 mod encrypted;
 mod epoch;
 mod fields;
+mod floors;
 mod follow;
 mod grants;
 mod groups;

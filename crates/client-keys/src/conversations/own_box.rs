@@ -92,7 +92,8 @@ impl Conversation {
         }
     }
 
-    fn find_root(&mut self, w: &mut Work<'_>, named: KeyEventNumber) -> Step<Option<RootKey>> {
+    /// Returns the root key of messages that name the key event `named`, if a box for this user has it.
+    pub(super) fn find_root(&mut self, w: &mut Work<'_>, named: KeyEventNumber) -> Step<Option<RootKey>> {
         let epochs = &mut self.box_search.epochs;
         if epochs.len() >= ASKED_ROOT_KEYS_MAX && !epochs.contains_key(&named) {
             epochs.retain(|_, epoch| matches!(epoch, Epoch::Before(_) | Epoch::Unopened(_)));

@@ -93,7 +93,8 @@ impl Conversation {
             self.report_old_clients(w, next.users.keys());
         }
         read?;
-        let has_changed = self.update_admissions(w, &mut next, &roster);
+        let mut has_changed = self.update_admissions(w, &mut next, &roster);
+        has_changed |= self.plan_agreement(w, &mut next)?;
         let (missing, mut surplus) = self.differences(w, &next);
         let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect_tree();
         let mut add = self.claim(w, &missing, true)?;
@@ -178,7 +179,14 @@ impl Conversation {
             let is_known =
                 admission.list.map_or(w.users.lists().contains_key(user), |it| knows(w.users, user, it));
             let is_outdated = admission.since.is_some() && self.is_key_outdated(w, user, *admission);
-            if is_new || enters || is_outdated || self.group.is_none() || self.planning.is_regular {
+            let is_agreed = self.agreement.as_ref().is_some_and(|it| it.user == *user);
+            if is_new
+                || enters
+                || is_outdated
+                || is_agreed
+                || self.group.is_none()
+                || self.planning.is_regular
+            {
                 is_read &= w.users.read_since(user, since, &mut w.cx);
             } else if admission.since.is_some() && !is_known {
                 let since = if admission.list.is_some() { self.reading.since } else { None };
@@ -353,7 +361,7 @@ impl Conversation {
         let prepared = prepared.and_then(|it| it.with_boxes(&boxes, next, w.cx.random));
         match prepared.and_then(|it| it.signed_after(self.admissions.as_ref(), kind, own.key, next)) {
             Ok(prepared) => {
-                let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), Vec::new());
+                let mut event = OwnKeyEvent::new(kind, prepared.key_event.into(), self.agreed_users());
                 (event.pending, event.renews) = (Some(prepared.pending), renews);
                 return Err(self.put(w, event));
             }
@@ -372,6 +380,9 @@ impl Conversation {
     /// Records that a `CREATED` or `REKEYED` of this device is in the key log.
     pub(super) fn own_re_key_applied(&mut self, w: &Work<'_>, renews: bool) {
         self.planning.prekeys.retain(|_, prekey| prekey.is_none());
+        if let Some(agreement) = &mut self.agreement {
+            agreement.roots.drain(..std::mem::take(&mut agreement.planned));
+        }
         if let Some(trusted) = self.trusted.as_mut().filter(|_| self.admissions.is_none()) {
             trusted.is_applied = true;
         }

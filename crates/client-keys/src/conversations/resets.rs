@@ -8,7 +8,7 @@ use iris_types::limits::FORMER_IDENTITIES_MAX;
 use iris_types::{Seq, Target, Timestamp, UserId};
 
 use super::apply::lists_of;
-use super::state::resets::{Identity, Resets, Unstored};
+use super::state::resets::{Identity, Resets, Unstored, identity_of};
 use super::state::{Conversation, Work};
 use crate::users::Users;
 use crate::{KeyChange, KeysEvent};
@@ -19,7 +19,7 @@ const NO_IDENTITY: Identity = [0; 16];
 impl Conversation {
     /// Records a text of a former identity.
     pub(super) fn former_text_read(&mut self, user: &UserId, identity: IdentityHash, seq: Seq) {
-        self.identity_ended(user, std::array::from_fn(|at| identity.0[at]), seq);
+        self.identity_ended(user, identity_of(identity), seq);
     }
 
     /// Records the time of a message in the history.
@@ -42,6 +42,15 @@ impl Conversation {
                 self.end_noticed(user, mark.identity);
             }
         }
+    }
+
+    /// Records the identities whose ends the floors show.
+    pub(super) fn note_ended_identities(&mut self) {
+        let ends = self.floors.of.ends().map(|(user, identity, after)| (user.clone(), identity, after));
+        for (user, identity, after) in Vec::from_iter(ends) {
+            self.identity_ended(&user, identity.unwrap_or(NO_IDENTITY), after);
+        }
+        self.resets.unstored.is_due = true;
     }
 
     /// Processes a read of the device list of a user whose keys have changed at some time.
@@ -101,8 +110,9 @@ impl Conversation {
                 }
             }
         }
-        let changes: Vec<KeyChange> =
+        let mut changes: Vec<KeyChange> =
             users.into_iter().flat_map(|user| self.resets.of(w.users, user)).collect();
+        self.describe_past(w, &mut changes);
         if changes != self.resets.unstored.reported {
             w.cx.outputs
                 .event(KeysEvent::KeysChanged { with: self.target.clone(), changes: changes.clone() });

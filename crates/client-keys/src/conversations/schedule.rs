@@ -238,6 +238,11 @@ impl Conversation {
                 self.roster.forget();
                 self.readers.forget_places(self.admissions.as_ref());
                 self.expect_returns();
+                // The floors may name places that the server has lost.
+                self.floors.remembered.clear();
+                if !self.floors.of.is_empty() {
+                    self.begin_floors();
+                }
                 self.unsaved.admissions = true;
                 self.epochs.values_mut().for_each(Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());
@@ -270,16 +275,20 @@ impl Conversation {
             (Asked::Box(read), answer) => self.box_read(read, answer.ok()),
             (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
             (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
-                if self.is_applying(number) || self.reading.grants.as_ref().is_some_and(|it| it.is_at(number))
-                {
+                let is_checked = self.reading.grants.as_ref().is_some_and(|it| it.walk.is_at(number));
+                if self.is_applying(number) || is_checked || self.reading.replay.walk.is_at(number) {
                     self.reading.ranges.insert((number, from, length), bytes);
                 }
             }
             (Asked::Earlier(after), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
                 if let Some(check) = &mut self.reading.grants {
-                    check.take_page(after, page);
+                    check.walk.take_page(after, page.events);
                 }
             }
+            (Asked::Replay(after), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                self.reading.replay.walk.take_page(after, page.events);
+            }
+            (Asked::Replay(after), _) => self.reading.replay.walk.take_page(after, Vec::new()),
             (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
                 self.reading
                     .heads

@@ -157,7 +157,7 @@ impl Conversation {
             let (device, asker) = (request.device.clone(), request.device.user.clone());
             let mut roots = self.roots_for(w, request)?;
             if let Some(list) = w.users.lists().get(&asker).filter(|_| asker != *w.me).map(ListMark::of) {
-                let unproven = roots.extract_if(.., |root| !self.known_roots.is_from_mls(root));
+                let unproven = roots.extract_if(.., |root| !self.has_followed(root));
                 let unproven = unproven.map(|root| (root.key_event(), root)).collect_tree();
                 roots.extend(self.granted_roots(w, (asker.clone(), list), unproven)?);
                 roots.retain(|_| !self.record.departed.contains(&asker));
@@ -219,6 +219,7 @@ impl Conversation {
         is_current.is_some_and(|admission| admission.entitles(list, epoch))
             && !is_planted(Bug::RootKeysNotShared)
             && is_trusted
+            && self.floors.of.epoch(user) <= epoch
             && !self.record.departed.contains(user)
     }
 

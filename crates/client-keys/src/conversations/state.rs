@@ -5,6 +5,7 @@
 pub(super) mod box_search;
 pub(super) mod boxes;
 pub(super) mod epoch;
+pub(super) mod floors;
 pub(super) mod known_users;
 pub(super) mod readers;
 pub(super) mod reading;
@@ -27,13 +28,14 @@ use iris_types::{
 use self::box_search::BoxSearch;
 use self::boxes::Boxes;
 use self::epoch::Epoch;
+use self::floors::KnownFloors;
 use self::known_users::KnownUsers;
 use self::readers::{Journaled, Readers};
 use self::reading::{LogCheck, Reading};
 use self::resets::Resets;
 use self::roster::{GroupQuery, RosterState};
 use self::waiting::WaitingMessages;
-use self::writing::{OldClients, OwnKeyEvent, Planning};
+use self::writing::{Agreement, OldClients, OwnKeyEvent, Planning};
 use super::halt::{Halt, Step};
 use super::known_roots::KnownRoots;
 use super::tag::{Asked, Tag};
@@ -235,6 +237,8 @@ pub(super) struct Conversation {
     pub(super) boxes: Boxes,
     /// Likewise.
     pub(super) known_users: KnownUsers,
+    /// Likewise.
+    pub(super) floors: KnownFloors,
     pub(super) resets: Resets,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
@@ -252,6 +256,7 @@ pub(super) struct Conversation {
     pub(super) journaled: Journaled,
     pub(super) roster: RosterState,
     pub(super) planning: Planning,
+    pub(super) agreement: Option<Agreement>,
     pub(super) old_clients: OldClients,
     pub(super) title: Option<GroupTitle>,
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
@@ -304,6 +309,7 @@ impl Conversation {
             readers: Readers::default(),
             known_users: KnownUsers::default(),
             boxes: Boxes::default(),
+            floors: KnownFloors::default(),
             resets: Resets::default(),
             group: None,
             epochs: BTreeMap::new(),
@@ -317,6 +323,7 @@ impl Conversation {
             journaled: Journaled::default(),
             roster: RosterState::default(),
             planning: Planning::default(),
+            agreement: None,
             old_clients: OldClients::default(),
             title: None,
             queries: BTreeMap::new(),
@@ -404,6 +411,7 @@ impl Conversation {
         }
         let mut write = self.has_to_write(w).then(|| self.prepare_to_write(w));
         let mut helped = self.answer_state_queries(w);
+        let replayed = if self.reading.replay.is_wanted { self.complete_floors(w) } else { Ok(()) };
         if self.own_event.is_none() && !self.is_refused && !self.is_following() {
             // Root keys are shared by the new admissions, so the re-key comes first.
             helped = helped.and(match write {
@@ -418,7 +426,7 @@ impl Conversation {
         } else if helped.is_ok() && write.as_ref().is_none_or(Result::is_ok) {
             self.puts = 0;
         }
-        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), Ok(())] }
+        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed] }
     }
 
     /// Ends all work after a final refusal of the server. A read of the key log begins again unless it was refused itself,

@@ -5,7 +5,7 @@
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
-//! | `/resets`, `/users` | [`Resets`] and [`KnownUsers`] |
+//! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
@@ -22,6 +22,7 @@ use super::ciphertext::Ciphertext;
 use super::fields::{Field, KIND, decode, encode, put};
 use super::known_roots::KnownRoots;
 use super::state::epoch::Epoch;
+use super::state::floors::KnownFloors;
 use super::state::known_users::{KnownUser, KnownUsers};
 use super::state::readers::{Readers, Removal};
 use super::state::resets::Resets;
@@ -81,6 +82,7 @@ impl Conversation {
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
             store(self.name("users"), Some(encode(|w| self.known_users.put(w))));
+            store(self.name("floors"), Some(encode(|w| self.floors.put(w))));
         }
         if unsaved.resets {
             store(self.name("resets"), Some(encode(|w| self.resets.put(w))));
@@ -111,6 +113,10 @@ impl Conversation {
         this.readers = take(values, "readers", decode).unwrap_or_default();
         this.known_users = take(values, "users", decode).unwrap_or_default();
         this.boxes = take(values, "boxes", decode).unwrap_or_default();
+        match take(values, "floors", decode) {
+            Some(floors) => this.floors = floors,
+            None => this.upgrade_floors(),
+        }
         this.own_event = take(values, "own", OwnKeyEvent::from_stored);
         let numbers = |values: &BTreeMap<String, SecretBytes>, prefix| -> Vec<u64> {
             values.keys().filter_map(|name| name.strip_prefix(prefix)?.parse().ok()).collect()
@@ -182,6 +188,7 @@ structs! {
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
+    KnownFloors { of, from, followed_from, is_complete, trail, remembered }
     KnownUsers { users }
     KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }

@@ -22,6 +22,8 @@ pub(crate) enum Asked {
     Head(KeyEventNumber),
     /// The page after an earlier key event, for a check of grants.
     Earlier(KeyEventNumber),
+    /// The same, for a replay of the key log.
+    Replay(KeyEventNumber),
     /// The page that begins with an earlier key event, and the bytes of one from a position on: see `earlier.rs`.
     EarlierPage(KeyEventNumber),
     EarlierBytes(KeyEventNumber, u32),

@@ -36,7 +36,9 @@ impl ListFacts {
                     facts.is_signed_by_recovery_key = false;
                 }
                 ListChange::KeyBackup { .. } => (facts.names_backup, facts.exposure) = (true, Exposure::None),
-                ListChange::Remove { is_lost: true, .. } => facts.exposure = Exposure::Likely,
+                ListChange::Remove { is_lost: true, .. } | ListChange::RemoveLost { .. } => {
+                    facts.exposure = Exposure::Likely
+                }
                 ListChange::Remove { .. } | ListChange::Renew(_) => {
                     facts.exposure = facts.exposure.max(Exposure::Possible);
                 }

@@ -273,7 +273,7 @@ impl Users {
         let entries = (1..).zip(list.changes()).skip(seen as usize);
         let duties = entries.filter_map(|(number, (change, signer))| match change {
             // A device that signs out has no time for it, so all others do it.
-            ListChange::Remove { device, .. } => {
+            ListChange::Remove { device, .. } | ListChange::RemoveLost { device, .. } => {
                 Some(signer.is_some_and(|by| by == self.device || by == device))
             }
             ListChange::Create(_) | ListChange::Add(_) | ListChange::Renew(_) => Some(false),

@@ -89,6 +89,8 @@ pub(super) struct State {
     pub(super) seen_sessions: BTreeSet<DeviceId>,
     /// Devices that the user has decided to remove, each with `true` if it is lost.
     pub(super) removals: BTreeMap<DeviceId, bool>,
+    /// The dates that the user has given for lost ones. Release 0.3 has stored none, and no count of them.
+    pub(super) dates_of_losses: BTreeMap<DeviceId, Timestamp>,
 }
 
 #[derive(Debug)]
@@ -179,6 +181,7 @@ impl OwnKeys {
         self.state.is_listed = false;
         self.state.removed = Some(removal);
         self.state.removals.clear();
+        self.state.dates_of_losses.clear();
         self.store_state(cx);
     }
 
@@ -216,6 +219,10 @@ impl State {
             for (device, is_lost) in &self.removals {
                 writer.name(device.as_bytes()).u8((*is_lost).into());
             }
+            writer.count(self.dates_of_losses.len());
+            for (device, since) in &self.dates_of_losses {
+                writer.name(device.as_bytes()).u64(since.0);
+            }
         })
     }
 
@@ -237,6 +244,9 @@ impl State {
             seen_sessions: (0..reader.u32()?).map(|_| reader.device()).try_collect_tree()?,
             removals: (0..reader.u32()?)
                 .map(|_| Ok((reader.device()?, reader.flag()?)))
+                .try_collect_tree::<_, Malformed, _>()?,
+            dates_of_losses: (0..reader.u32().unwrap_or(0))
+                .map(|_| Ok((reader.device()?, Timestamp(reader.u64()?))))
                 .try_collect_tree::<_, Malformed, _>()?,
         })
     }

@@ -49,6 +49,12 @@ impl Users {
 
     pub(crate) fn ask(&mut self, number: QueryNumber, query: EncryptionQuery, cx: &mut Context<'_>) {
         self.is_touched = true;
+        let (query, since) = match query {
+            EncryptionQuery::RemoveLostDevice { device, since } => {
+                (EncryptionQuery::RemoveDevice { device, is_lost: true }, Some(since))
+            }
+            query => (query, None),
+        };
         let progress = match &query {
             EncryptionQuery::SetCompared { user, safety_number, is_compared } => {
                 self.set_compared(user, safety_number, *is_compared, cx).map(|()| Progress::Done)
@@ -57,7 +63,7 @@ impl Users {
                 self.accept_identity(user, cx).map(|()| Progress::Done)
             }
             EncryptionQuery::RemoveDevice { device, is_lost } => {
-                self.begin_removal(device, *is_lost, cx).map(|()| Progress::Waits)
+                self.begin_removal(device, *is_lost, since, cx).map(|()| Progress::Waits)
             }
             _ => Ok(Progress::Waits),
         };
@@ -193,7 +199,7 @@ impl Users {
                 if !self.applicants(view).iter().any(|applicant| applicant.member().device == *device) {
                     return Err(EncryptionFailure::NoSuchDevice);
                 }
-                self.begin_removal(device, false, cx)?;
+                self.begin_removal(device, false, None, cx)?;
                 waiting.query = EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: false };
                 Ok(Progress::Waits)
             }

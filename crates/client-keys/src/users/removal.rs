@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{CollectTree, ListChange, Signer};
 use iris_types::keys::{KeyRequest, RevocationCause};
-use iris_types::limits::ENDED_SESSION_WAIT_MS;
+use iris_types::limits::{ENDED_SESSION_WAIT_MS, KEY_CLOCK_SLACK_MS};
 use iris_types::request::{Request, RevokeDevice};
-use iris_types::{DeviceId, Monotonic, Refusal};
+use iris_types::{DeviceId, Monotonic, Refusal, Timestamp};
 
 use super::Users;
 use super::check::View;
@@ -39,16 +39,27 @@ impl Users {
             .for_each(|device| revoke(device, cx));
     }
 
-    /// Begins a removal. It is stored, so that a crash cannot leave a lost device marked as retired.
+    /// Begins a removal. It is stored, so that a crash cannot leave a lost device marked as retired. `since` is the date of
+    /// the loss. Of two wishes for one device, the one counts that marks more.
     pub(super) fn begin_removal(
         &mut self,
         device: &DeviceId,
         is_lost: bool,
+        since: Option<Timestamp>,
         cx: &mut Context<'_>,
     ) -> Result<(), EncryptionFailure> {
         let is_listed = self.listed().is_some();
         if is_listed {
-            *self.keys.state.removals.entry(device.clone()).or_default() |= is_lost;
+            let state = &mut self.keys.state;
+            let was_lost = state.removals.get(device) == Some(&true);
+            if is_lost {
+                // A date in the future is a mistake, which would spare all that a thief has sent.
+                let since = since.filter(|since| *since <= cx.time.plus_millis(KEY_CLOCK_SLACK_MS));
+                let earlier = state.dates_of_losses.remove(device);
+                let date = if was_lost { since.min(earlier) } else { since };
+                state.dates_of_losses.extend(date.map(|date| (device.clone(), date)));
+            }
+            state.removals.insert(device.clone(), is_lost || was_lost);
             self.keys.store_state(cx);
         } else if is_lost {
             return Err(EncryptionFailure::NotApproved);
@@ -93,6 +104,7 @@ impl Users {
             }
             // The list does not have the device, or is full or forked.
             self.keys.state.removals.remove(&device);
+            self.keys.state.dates_of_losses.remove(&device);
             self.keys.store_state(cx);
             self.removals.revoked.remove(&device);
             if device == self.device {
@@ -117,7 +129,10 @@ impl Users {
     }
 
     fn removal_entry(&self, device: &DeviceId, is_lost: bool, cx: &Context<'_>) -> Option<KeyRequest> {
-        let change = ListChange::Remove { device: device.clone(), is_lost };
+        let change = match self.keys.state.dates_of_losses.get(device) {
+            Some(since) => ListChange::RemoveLost { device: device.clone(), since: *since },
+            None => ListChange::Remove { device: device.clone(), is_lost },
+        };
         self.append(change, Signer::Device(self.own()?.key), cx.time).ok()
     }
 

@@ -11,7 +11,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 55] = [
+const EACH: [&str; 56] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -56,6 +56,7 @@ const EACH: [&str; 55] = [
     r#"{"strict":{"on":true}}"#,
     r#"{"conversation_encryption":{"with":"bob"}}"#,
     r#"{"allow_plain":{"with":"bob","on":true}}"#,
+    r#"{"agree":{"with":"bob","user":"bob"}}"#,
     r#"{"group_admit":{"group":"G","user":"bob"}}"#,
     r#"{"edit":{"with":"bob","message":{"outbox_number":1},"text":"ho"}}"#,
     r#"{"react":{"with":"bob","message":{"outbox_number":1},"emoji":[]}}"#,

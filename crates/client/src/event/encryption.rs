@@ -120,6 +120,7 @@ mirror! {
         NotMember,
         KeysUnavailable,
         Unconfirmed,
+        NoEarlierKeys,
     },
     from core::EncryptionFailure;
     into core::EncryptionFailure;

@@ -90,7 +90,7 @@ mirror! {
         KeysUnavailable,
         Unconfirmed,
     },
-    from core::EncryptionFailure;
+    from core::EncryptionFailure { core::EncryptionFailure::NoEarlierKeys => Self::KeysUnavailable, };
     into core::EncryptionFailure;
 }
 

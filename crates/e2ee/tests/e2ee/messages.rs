@@ -99,7 +99,7 @@ fn message_shows_a_device_list_that_is_short_or_forked_and_a_lost_device() {
     };
     assert_eq!(decrypt(&short), Err(DecryptError::DeviceListBehind { needed: 3 }));
     assert_eq!(decrypt(&forked), Err(DecryptError::DeviceListForked));
-    assert_eq!(decrypt(&list), Ok(Some(Withdrawal::Lost)));
+    assert_eq!(decrypt(&list), Ok(Some(Withdrawal::Lost(Default::default()))));
 
     let content = text("more");
     let (message, mut keys) = (world.outgoing(&content), world.devices["alice/phone"].keys());

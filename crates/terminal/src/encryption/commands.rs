@@ -1,22 +1,25 @@
 //! Typed commands about encryption.
 
-use iris_client::{Contact, DeviceId, RecoveryKey, Target, UserId};
+use std::time::{Duration, UNIX_EPOCH};
+
+use iris_client::{Contact, DeviceId, RecoveryKey, Target, Timestamp, UserId};
 use iris_client_core::EncryptionQuery;
 
 use crate::words::{t, translated};
 
 /// Name, arguments and description of each command.
-pub(crate) const COMMANDS: [(&str, &str, &str); 14] = [
+pub(crate) const COMMANDS: [(&str, &str, &str); 15] = [
     ("encryption", "", "how this conversation is protected"),
     ("safety", "[USER]", "the safety number, to compare with this person"),
     ("compared", "yes|no", "the number shown last is the same as theirs"),
     ("accept", "USER", "go on writing to somebody who has started over"),
     ("admit", "USER", "let a member read this group, or confirm the members"),
+    ("agree", "USER", "give the earlier messages back to somebody who has started over"),
     ("strict", "on|off", "ask before writing to new groups and changed keys"),
     ("plain", "on|off", "write here without encryption, if it has not begun"),
     ("approve", "CODE", "let in your new device that shows this code"),
     ("refuse", "DEVICE", "end a device that asks for approval"),
-    ("lost", "DEVICE", "end a lost or stolen device, and mark its messages"),
+    ("lost", "DEVICE [DAYS]", "end a lost device, and mark its messages, or those of the last days"),
     ("recovery", "[KEY]", "make a recovery key; give the old one to replace it"),
     ("recover", "KEY", "let in this device with the recovery key"),
     ("approval", "", "ask for approval again after this device was removed"),
@@ -32,6 +35,9 @@ pub(crate) enum Command {
     Safety,
     Compared(bool),
     Admit(UserId),
+    Agree(UserId),
+    /// Removes a lost device, and marks its messages of so many days.
+    Lost(DeviceId, u16),
     Plain(bool),
     Strict(bool),
 }
@@ -60,6 +66,11 @@ pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
         ("plain", "on" | "off") => return Some(Ok(Command::Plain(rest == "on"))),
         ("strict", "on" | "off") => return Some(Ok(Command::Strict(rest == "on"))),
         ("admit", _) => return Some(user().map(Command::Admit)),
+        ("agree", _) => return Some(user().map(Command::Agree)),
+        ("lost", _) if let Some((device, days)) = rest.split_once(char::is_whitespace) => {
+            let both = DeviceId::new(device).ok().zip(days.trim().parse().ok().filter(|days| *days > 0));
+            return Some(both.map(|(device, days)| Command::Lost(device, days)).ok_or_else(usage));
+        }
         ("safety", _) => user().map(|user| EncryptionQuery::Contact { user }),
         ("accept", _) => user().map(|user| EncryptionQuery::AcceptIdentity { user }),
         ("approve", code) if !code.is_empty() => Ok(EncryptionQuery::Approve { code: code.to_owned() }),
@@ -89,6 +100,11 @@ impl Command {
             _ if !encrypts => return Err(t!("does-not-encrypt")),
             (Self::Strict(is_on), _) => return Ok(Action::SetStrict(is_on)),
             (Self::Ask(query), _) => query,
+            (Self::Lost(device, days), _) => {
+                let ago = Duration::from_secs(u64::from(days) * 86_400);
+                let since = UNIX_EPOCH.elapsed().unwrap_or_default().saturating_sub(ago);
+                EncryptionQuery::RemoveLostDevice { device, since: Timestamp(since.as_secs() * 1_000) }
+            }
             (Self::Compared(is_compared), _) => {
                 let Contact { user, safety_number, .. } = shown.ok_or_else(|| t!("look-first"))?.clone();
                 EncryptionQuery::SetCompared { user, safety_number, is_compared }
@@ -98,6 +114,7 @@ impl Command {
             }
             (_, None) => return Err(t!("choose-first")),
             (Self::Conversation, Some(with)) => EncryptionQuery::Conversation { with },
+            (Self::Agree(user), Some(with)) => EncryptionQuery::Agree { with, user },
             (Self::Plain(is_allowed), Some(with)) => EncryptionQuery::AllowPlainText { with, is_allowed },
             (Self::Safety, Some(Target::User(user))) => EncryptionQuery::Contact { user },
             (Self::Safety, Some(Target::Group(_))) => {
@@ -119,5 +136,14 @@ mod tests {
             assert_eq!(parse(name).map(|command| command.is_ok()), Some(may_be_bare), "{name}");
         }
         assert_eq!([parse("accept"), parse("sing")], [None, None]);
+    }
+
+    #[test]
+    #[allow(clippy::unwrap_used, reason = "the name is valid")]
+    fn lost_device_takes_a_number_of_days() {
+        assert_eq!(parse("lost phone 7"), Some(Ok(Command::Lost(DeviceId::new("phone").unwrap(), 7))));
+        for wrong in ["lost phone 0", "lost phone yesterday", "lost phone 7 8"] {
+            assert!(parse(wrong).unwrap().unwrap_err().starts_with("/lost DEVICE [DAYS]"), "{wrong}");
+        }
     }
 }

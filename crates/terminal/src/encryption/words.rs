@@ -2,7 +2,7 @@
 
 use iris_client::{
     BodyKind, Contact, ContactTrust, ConversationEncryption, DeviceId, DeviceState, EncryptionMode,
-    OLD_SERVER, OwnDevice, Target, UserId,
+    KeyChange, OLD_SERVER, OwnDevice, Target, UserId,
 };
 use iris_client_core::{Alarm, ClientEvent, EncryptionEvent, EncryptionStatus, WaitReason, sentences};
 
@@ -234,6 +234,20 @@ fn conversation(state: &ConversationEncryption) -> Vec<String> {
 /// Returns the line for a user who has started over. It is no warning, and asks for nothing.
 pub(crate) fn keys_changed(user: &UserId, me: &UserId) -> String {
     if user == me { t!("own-keys-changed") } else { t!("keys-changed", user = user) }
+}
+
+/// Returns the same line, and says what has become of the earlier messages.
+pub(crate) fn key_change(change: &KeyChange, me: &UserId) -> String {
+    let user = &change.user;
+    let mut sentences = vec![keys_changed(user, me)];
+    sentences.extend(change.agreed_by.as_ref().map(|by| t!("past-given", by = by, user = user)));
+    sentences.extend((user == me && change.is_past_closed).then(|| t!("past-closed")));
+    if change.can_agree {
+        let added = Vec::from_iter(change.added.iter().map(UserId::as_str)).join(", ");
+        sentences.extend((!added.is_empty()).then(|| t!("past-added", user = user, added = added)));
+        sentences.push(t!("past-offer", user = user));
+    }
+    sentences.join(" ")
 }
 
 /// Returns the remark beside a text that deserves less trust than the user expects, or an empty text.

@@ -70,6 +70,13 @@ impl Screen {
             ClientEvent::Settled(settled) => answers::show_result(&settled),
             ClientEvent::Queued { to, .. } => print_line!("  … {to}: queued for another region"),
             ClientEvent::Message { message, .. } => self.message(message),
+            ClientEvent::KeysChanged { with, changes } => {
+                for change in
+                    changes.iter().filter(|change| change.is_past_closed || change.agreed_by.is_some())
+                {
+                    print_line!("* {with}: {}", encryption::key_change(change, &self.user));
+                }
+            }
             ClientEvent::Encryption(event) => self.encryption(event),
             ClientEvent::Gap { first, last } => {
                 print_line!(

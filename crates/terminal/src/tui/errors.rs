@@ -49,6 +49,7 @@ pub(super) fn describe_failure(failure: EncryptionFailure) -> String {
         EncryptionFailure::NotMember => "not-member",
         EncryptionFailure::KeysUnavailable => "keys-unavailable",
         EncryptionFailure::Unconfirmed => "unconfirmed",
+        EncryptionFailure::NoEarlierKeys => "no-earlier-keys",
     };
     translated(name, &[], failure)
 }

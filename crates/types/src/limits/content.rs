@@ -12,6 +12,6 @@ pub const FORMAT_MARKERS_MAX: usize = 2_048;
 /// Maximum size in bytes of the edits that a history query keeps for the messages that it has yet to read (16 MiB).
 /// Beyond it, messages are returned as they were first sent.
 pub const HISTORY_EDITS_BYTES_MAX: usize = 16 * 1_024 * 1_024;
-/// Maximum number of deletions by admins that a device has yet to check before it announces them. Further ones still reach
-/// the timeline.
-pub const UNCHECKED_DELETIONS_MAX: usize = 256;
+/// Maximum number of deletions by admins, and of changes by users with floors, that a device has yet to check before it
+/// announces them. Further ones still reach the timeline.
+pub const UNCHECKED_CHANGES_MAX: usize = 256;

@@ -41,6 +41,11 @@ pub const ASKED_ROOT_KEYS_MAX: usize = 256;
 /// Maximum number of a conversation's root keys whose hashes a device keeps, with 16 bytes each. It shares no older ones with
 /// other users.
 pub const KNOWN_ROOT_KEYS_MAX: usize = 16_384;
+/// Maximum number of changes of its users' identities and floors that a device keeps of a conversation. It forgets those of
+/// former members first, and then ignores the oldest edits of the user who has most.
+pub const FLOOR_TERMS_MAX: usize = 10_000;
+/// Maximum number of key events with history boxes after an agreement. Older root keys come by request.
+pub const HISTORY_BOXES_MAX: usize = 8;
 /// Maximum number of open requests of other devices that a device remembers in one conversation.
 pub const OPEN_KEY_REQUESTS_MAX: usize = 64;
 /// Milliseconds after which a device first repeats its search for missing root keys. Each later pause is four times as long.

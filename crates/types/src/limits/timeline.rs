@@ -13,6 +13,8 @@ pub const TIMELINE_STUBS_MAX: usize = 16;
 pub const TIMELINE_RANGES_MAX: usize = 64;
 /// Maximum number of a conversation's changes of the timer that explain stubs. The newest ones are kept.
 pub const TIMELINE_TIMERS_MAX: usize = 64;
+/// Maximum number of changes by users with floors that wait for one message to arrive. The newest ones are kept.
+pub const TIMELINE_DEFERRED_MAX: usize = 256;
 /// Maximum number of pages of history that a device fetches at once. It leaves room for the application's requests.
 pub const TIMELINE_FETCHES_MAX: usize = 3;
 /// Maximum number of conversations that wait for history. The one that has waited longest is forgotten.

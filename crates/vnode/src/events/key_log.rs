@@ -10,7 +10,7 @@ use crate::codec::{Malformed, Reader, put_date, put_sized, put_varint};
 use crate::conversation::KeyLogEnd;
 use crate::rows;
 
-/// Event that stores a key event, or a piece of one.
+/// Event that stores a key event, a piece of one, or the floors that follow from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyLogEvent {
     /// Appends a key event whose pieces, if it has any, were committed before or with it. `created` is the last key
@@ -21,6 +21,10 @@ pub enum KeyLogEvent {
         event: KeyEvent,
     },
     Piece(KeyEventPiece),
+    Floors {
+        conversation: ConversationId,
+        floors: Bytes,
+    },
 }
 
 /// A piece of the bytes behind the head of a key event. Nobody reads it before its key event is appended.
@@ -41,6 +45,7 @@ impl KeyLogEvent {
         match self {
             Self::Appended { event, .. } => event.head.len(),
             Self::Piece(piece) => piece.bytes.len(),
+            Self::Floors { floors, .. } => floors.len(),
         }
     }
 
@@ -56,6 +61,9 @@ impl KeyLogEvent {
             Self::Piece(KeyEventPiece { conversation, number, hash, index, at, bytes }) => {
                 let key = rows::key_event_piece_key(*conversation, *number, hash, *index);
                 put.put(Table::KeyEvents, Window::of(*at), &key, bytes);
+            }
+            Self::Floors { conversation, floors } => {
+                put.put(Table::Conversations, Window::default(), &rows::floors_key(*conversation), floors);
             }
         }
     }
@@ -78,6 +86,11 @@ impl KeyLogEvent {
                 put_sized(into, bytes);
                 kind::KEY_EVENT_PIECE
             }
+            Self::Floors { conversation, floors } => {
+                into.put_slice(&conversation.0);
+                put_sized(into, floors);
+                kind::FLOORS
+            }
         }
     }
 
@@ -85,6 +98,11 @@ impl KeyLogEvent {
         let (conversation, KeyLogEnd { last, created }) =
             (fields.conversation()?, KeyLogEnd::read(&mut fields)?);
         Ok(Self::Appended { conversation, created, event: rows::read_key_event_value(last, fields.rest())? })
+    }
+
+    pub(super) fn read_floors(mut fields: Reader) -> Result<Self, Malformed> {
+        let event = Self::Floors { conversation: fields.conversation()?, floors: fields.sized()? };
+        fields.end().map(|()| event)
     }
 
     pub(super) fn read_piece(mut fields: Reader) -> Result<Self, Malformed> {

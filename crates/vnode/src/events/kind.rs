@@ -45,3 +45,5 @@ pub(super) const PURGE: u8 = 39;
 pub(super) const SEEN: u8 = 47;
 // The event of files.
 pub(super) const FILE: u8 = 48;
+// The rights of new identities.
+pub(super) const FLOORS: u8 = 49;

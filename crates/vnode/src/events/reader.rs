@@ -150,6 +150,7 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         }
         kind::KEY_EVENT => KeyLogEvent::read_appended(fields)?.into(),
         kind::KEY_EVENT_PIECE => KeyLogEvent::read_piece(fields)?.into(),
+        kind::FLOORS => KeyLogEvent::read_floors(fields)?.into(),
         kind::CONVERSATION_HOME..=kind::REFUSED | kind::MEMBER_HOME..=kind::USER_ROWS | kind::SEEN => {
             CellEvent::read(kind, fields)?.into()
         }

@@ -36,6 +36,7 @@ pub(super) enum Part {
     MemberHome = 8,
     LostSeqs = 11,
     Uploads = 12,
+    Floors = 13,
 }
 
 #[must_use]
@@ -292,13 +293,12 @@ pub fn conversation_range(conversation: ConversationId) -> Range<Bytes> {
 
 /// Decodes the members and the last seq of a conversation from its rows in the table Conversations, ascending by key.
 /// `names` are the two members of a direct conversation in sorted order, and `None` for a group. They are compared with
-/// the stored names, to detect a collision of conversation ids. The rows of the key log and the uploads are skipped.
+/// the stored names, to detect a collision of conversation ids. Other rows are skipped: see [`is_beside_members`].
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Members, Seq), Malformed> {
-    let mut rows =
-        rows.into_iter().filter(|(key, _)| !is_key_log_key(key) && !super::is_uploads_key(key)).peekable();
+    let mut rows = rows.into_iter().filter(|(key, _)| !is_beside_members(key)).peekable();
     let mut take = |part: Part| rows.next_if(|(key, _)| key.get(16) == Some(&(part as u8)));
     let head = take(Part::Head).map(|(_, value)| read_conversation(value)).transpose()?;
     let members = take(Part::DirectMembers).map(|(_, value)| read_direct_members(value)).transpose()?;
@@ -339,6 +339,24 @@ pub fn key_log_key(conversation: ConversationId) -> Bytes {
 #[must_use]
 pub fn is_key_log_key(key: &[u8]) -> bool {
     key.get(16..) == Some(&[Part::KeyLog as u8])
+}
+
+/// Returns the key of the row with the floors. It is the greatest key of a conversation.
+#[must_use]
+pub fn floors_key(conversation: ConversationId) -> Bytes {
+    part_key(conversation, Part::Floors, &[])
+}
+
+/// Returns `true` if [`floors_key`] has made `key`.
+#[must_use]
+pub fn is_floors_key(key: &[u8]) -> bool {
+    key.get(16..) == Some(&[Part::Floors as u8])
+}
+
+/// Returns `true` for the rows of the key log, the uploads and the floors, which a conversation can have without members.
+#[must_use]
+pub fn is_beside_members(key: &[u8]) -> bool {
+    is_key_log_key(key) || super::is_uploads_key(key) || is_floors_key(key)
 }
 
 #[must_use]
@@ -413,6 +431,7 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
             | Part::DirectMembers
             | Part::KeyLog
             | Part::Uploads
+            | Part::Floors
             | Part::LostSeqs
             | Part::Home
             | Part::MemberHome => {

@@ -34,7 +34,7 @@ pub fn read_key_log(value: Bytes) -> Result<KeyLog, Malformed> {
     let mut reader = Reader::new(value, "key log row");
     let (end, hash) = (KeyLogEnd::read(&mut reader)?, reader.array()?);
     reader.end()?;
-    Ok(KeyLog { end, committed: end, hash })
+    Ok(KeyLog { end, committed: end, hash, floors: Bytes::new() })
 }
 
 #[must_use]

@@ -85,6 +85,7 @@ fn stored_layouts_are_unchanged() {
             vec![Event::Purge { row: rows::PurgeRow::Restored { batches: 300 }, is_done: false }],
         ),
         (Format::GROUP_BLOCKS, "blocks_", block_events()),
+        (Format::FLOORS, "floors_", crate::floors::sample_events()),
         (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
         (iris_vnode::account::UNLOCK_ONLY, "unlock_only_", crate::accounts::tokens::sample_events()),
         (Format::FILES, "files_", file_events()),

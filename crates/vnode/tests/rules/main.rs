@@ -9,6 +9,7 @@ mod creations;
 mod devices;
 mod directory;
 mod examples;
+mod floors;
 mod group;
 mod histories;
 mod key_log;

@@ -1,11 +1,11 @@
 //! Appends key events: keeps their parts, decides, commits, and sends the notices.
 
-use iris_types::InboxItem;
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart};
 use iris_types::request::Answer;
+use iris_types::{Format, InboxItem};
 use iris_vnode::events::KeyLogEvent;
 use iris_vnode::key_log::{self, DecidedKeyEvent, Place};
-use iris_vnode::{ChunkNumber, Event};
+use iris_vnode::{ChunkNumber, Event, floors};
 
 use crate::answers::{answer_caller, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
@@ -87,7 +87,11 @@ pub(crate) fn decide_key_event(
     let id = UploadId::new(&caller.user, conversation.id, put.after, put.hash);
     let (parts, seen) = (cx.uploads.take(&id, put.parts), conversation.last_change);
     match key_log::decide(conversation, &caller.user, put, parts, has_unknown_user, cx.clocks.now) {
-        Ok(Some(decided)) => commit_key_event(vnodes, cx, slot, caller, decided),
+        Ok(Some(decided)) => {
+            let follow = || floors::follow(conversation, &caller.user, put.kind, &decided.bytes);
+            let floors = (cx.format >= Format::FLOORS).then(follow).flatten();
+            commit_key_event(vnodes, cx, slot, caller, decided, floors);
+        }
         Ok(None) => answer_caller(cx, caller, Answer::Done, seen),
         Err(code) => refuse_by_state(cx, caller, code, seen),
     }
@@ -99,6 +103,7 @@ fn commit_key_event(
     slot: ConversationRef,
     caller: &Caller,
     decided: DecidedKeyEvent,
+    floors: Option<KeyLogEvent>,
 ) {
     let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) else {
         return cx.defect(NOT_LOADED);
@@ -109,6 +114,10 @@ fn commit_key_event(
         let event = Event::from(event);
         let position = key_log_position(slot, &event);
         commit(vnodes, cx, vnode, event, position);
+    }
+    // The floors are in the chunk that appends their key event.
+    if let Some(floors) = floors {
+        commit(vnodes, cx, vnode, floors.into(), None);
     }
     let chunk = cx.log.open_chunk_number();
     if let Some(conversation) =

@@ -5,6 +5,7 @@ use iris_server_limits::GROUP_ROSTER_BYTES_MAX;
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
+use iris_vnode::conversation::KeyLog;
 use iris_vnode::page::Row;
 use iris_vnode::rows::StoredHomes;
 use iris_vnode::uploads::Uploads;
@@ -29,12 +30,12 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Limit for the read that loads a direct conversation, which has at most eight rows: the head row, the state of both
-/// members, the end of the key log, its home, those of its members, its lost seqs, and its uploads.
-const DIRECT: Limit = Limit { rows: 8, bytes: usize::MAX };
-/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and six for the
+/// Limit for the read that loads a direct conversation, which has at most nine rows: the head row, the state of both
+/// members, the end of the key log, its home, those of its members, its lost seqs, its uploads and its floors.
+const DIRECT: Limit = Limit { rows: 9, bytes: usize::MAX };
+/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and seven for the
 /// group itself.
-const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 6, bytes: GROUP_ROSTER_BYTES_MAX };
+const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 7, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `names` are in ascending order.
 /// `None` means that its vnode is on another worker or being released, or that its rows are damaged.
@@ -157,6 +158,8 @@ pub(crate) fn conversation_read(
 }
 
 fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, mut found: Vec<Row>) {
+    let floors =
+        found.pop_if(|(key, _)| rows::is_floors_key(key)).map(|(_, value)| value).unwrap_or_default();
     let uploads = found.pop_if(|(key, _)| rows::is_uploads_key(key));
     let Ok(uploads) = uploads.map(|(_, value)| Uploads::decode(value).map(Box::new)).transpose() else {
         return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
@@ -178,7 +181,9 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     state.was_unused =
         names.is_some() && state.homes.is_none() && found.iter().all(|(key, _)| rows::is_key_log_key(key));
     let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
-    let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
+    // A copy, because the row may share the memory of a whole block.
+    let with_floors = |log| Box::new(KeyLog { floors: floors.to_vec().into(), ..log });
+    let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(with_floors)).transpose();
     match (rows::read_members(found, names), key_log) {
         (Ok((members, last)), Ok(key_log)) => {
             let lost = lost.map(Box::new);

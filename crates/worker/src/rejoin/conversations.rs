@@ -129,6 +129,7 @@ fn find_lost_groups(
 impl StoredConversation {
     /// Reads all rows of a conversation. `names` are those of a direct conversation, in case it has no head row.
     pub(super) fn read(mut rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<Self, Malformed> {
+        rows.pop_if(|(key, _)| rows::is_floors_key(key));
         rows.pop_if(|(key, _)| rows::is_uploads_key(key));
         let lost = rows::take_lost_seqs(&mut rows)?.unwrap_or_default();
         let homes = rows::take_homes(&mut rows)?;

@@ -73,9 +73,8 @@ fn correct_one(
     };
     let mut found = draft.scan(vnode, Table::Conversations, &rows::conversation_range(id))?;
     let Some(mut info) = info.or_else(|| title.clone().and_then(new)) else {
-        let members = found.into_iter().filter(|(key, _)| {
-            *key > rows::group_key(id) && !rows::is_key_log_key(key) && !rows::is_uploads_key(key)
-        });
+        let members =
+            found.into_iter().filter(|(key, _)| *key > rows::group_key(id) && !rows::is_beside_members(key));
         // An empty value removes a row.
         members.for_each(|(key, _)| put(key, Bytes::new()));
         draft.loss.nameless.insert(id);

@@ -117,12 +117,13 @@ pub(crate) fn some_events() -> Option<Vec<Event>> {
     Some(events)
 }
 
-fn key_log_events() -> Option<[Event; 3]> {
+fn key_log_events() -> Option<[Event; 4]> {
     let KeyAnswer::KeyLog(mut page) = KeyAnswer::samples().into_iter().next()? else { return None };
     let (conversation, event) = (ConversationId([4; 16]), page.events.pop()?);
     let KeyEvent { number, hash, at, head: bytes, author: user, .. } = event.clone();
     let item = InboxItem::Keys(KeyNotice { key_event: Some((conversation.into(), number)), at });
     Some([
+        KeyLogEvent::Floors { conversation, floors: bytes.clone() }.into(),
         KeyLogEvent::Piece(KeyEventPiece { conversation, number, hash, index: 1, at, bytes }).into(),
         KeyLogEvent::Appended { conversation, created: page.created, event }.into(),
         Event::Entry(EntryEvent { user, offset: Offset(3), from: None, item, omits_body: false }),

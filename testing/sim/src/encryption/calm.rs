@@ -3,15 +3,16 @@
 
 use iris_client_core::{
     ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange,
-    WaitReason,
+    Query, WaitReason,
 };
 use iris_e2ee::{DeviceKey, ListMark};
-use iris_types::{BodyKind, ConversationId, MessageId, Target, UserId};
+use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Target, Timestamp, UserId};
 
 use super::holdings::Kind;
 use super::messages::Committed;
 use super::secrecy::Lists;
-use super::{Check, Scenario};
+use super::swarm::Switch;
+use super::{Calm, Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
 
@@ -62,6 +63,22 @@ impl World {
         }
     }
 
+    /// Returns the query that removes a device. With [`Switch::DatedLosses`], the user had a lost one until the middle of its messages.
+    pub(super) fn removal_of(&self, device: DeviceId, is_lost: bool) -> EncryptionQuery {
+        let scenario = &self.encryption;
+        let written =
+            scenario.messages.encrypted().filter(|it| scenario.contents.writers.get(&it.id) == Some(&device));
+        let mut times = Vec::from_iter(written.map(|message| message.sent_at));
+        times.sort_unstable();
+        let known = scenario.calm.lost.get(&device).map(|(_, latest)| *latest);
+        match known.or(times.get(times.len() / 2).copied()) {
+            Some(since) if is_lost && scenario.has(Switch::DatedLosses) => {
+                EncryptionQuery::RemoveLostDevice { device, since }
+            }
+            _ => EncryptionQuery::RemoveDevice { device, is_lost },
+        }
+    }
+
     /// Checks a text that a device has marked although the server is honest.
     pub(super) fn check_mark(&mut self, index: usize, id: MessageId) {
         let scenario = &mut self.encryption;
@@ -81,6 +98,22 @@ impl World {
             }
         }
         self.settle()
+    }
+}
+
+impl Calm {
+    /// Records a query if it reports a lost device.
+    pub(super) fn note_loss(&mut self, query: &Query) {
+        let (device, since) = match query {
+            Query::Encryption(EncryptionQuery::RemoveDevice { device, is_lost: true }) => {
+                (device, Timestamp(0))
+            }
+            Query::Encryption(EncryptionQuery::RemoveLostDevice { device, since }) => (device, *since),
+            _ => return,
+        };
+        let (earliest, latest) = self.lost.entry(device.clone()).or_insert((since, since));
+        *earliest = since.min(*earliest);
+        *latest = since.max(*latest);
     }
 }
 
@@ -134,14 +167,22 @@ impl Scenario {
             .filter(move |line| line.user == *user)
     }
 
-    /// Returns `true` if a user has reported the device as lost that has written this message.
+    /// Returns `true` if a user has reported the device as lost that has written this message, with no date or an earlier one.
     pub(super) fn may_be_lost(&self, id: MessageId) -> bool {
-        self.contents.writers.get(&id).is_some_and(|name| self.calm.lost.contains(name))
+        let dates = self.contents.writers.get(&id).and_then(|name| self.calm.lost.get(name));
+        let mut copies =
+            self.messages.encrypted().chain(&self.messages.lost).filter(|message| message.id == id);
+        dates.is_some_and(|(earliest, _)| {
+            *earliest == Timestamp(0) || copies.any(|it| it.sent_at >= *earliest)
+        })
     }
 
-    /// Returns `true` if each key with which the writing device can have signed has left its device list as lost.
+    /// Returns `true` if each key with which the writing device can have signed has left its device list as lost, and the message
+    /// is from after the date of that loss.
     pub(super) fn is_from_lost_device(&self, message: &Committed, lists: &Lists) -> bool {
-        let written = self.messages.text(message.id).filter(|written| !written.is_copied);
+        let dates = self.contents.writers.get(&message.id).and_then(|name| self.calm.lost.get(name));
+        let is_spared = dates.is_some_and(|(_, latest)| message.sent_at < *latest);
+        let written = self.messages.text(message.id).filter(|written| !written.is_copied && !is_spared);
         written.zip(lists.states.get(&message.author)).is_some_and(|(written, states)| {
             let keys = self.devices[written.device].holdings.parsed(Kind::DeviceKey, DeviceKey::from_stored);
             keys.iter().all(|key| states.0.iter().any(|list| list.has_lost(key.member())))

@@ -10,12 +10,14 @@ use iris_client_core::{
     Content, ContentError, Draft, MemoryDatabase, NewGroup, Outcome, Query, Reference, SettledMessage,
     UnsentMessage,
 };
+use iris_e2ee::ListMark;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Seq, Target};
 
 use super::Scenario;
 use super::deletions::deleted_by;
-use super::messages::Written;
+use super::device_lists::States;
+use super::messages::{Committed, Written};
 use crate::canary::CANARY;
 use crate::device::user_name;
 use crate::world::{Event, World};
@@ -50,6 +52,21 @@ impl Scenario {
         let target = self.contents.targets.get(&number).map(|target| &self.messages.written[*target]);
         target.is_some_and(|target| target.author != *author)
             && !self.messages.has_always_owned(*conversation, author)
+    }
+
+    /// Returns `true` if the target of the written change `number` has been below a floor of the change's author.
+    pub(super) fn may_be_below_floor(&self, number: usize) -> bool {
+        let Written { author, conversation, .. } = &self.messages.written[number];
+        let lists = self.lists();
+        let current = lists.states.get(author).and_then(States::newest).map(ListMark::of);
+        let is_target = |message: &&Committed| {
+            self.messages.number(message.id).as_ref() == self.contents.targets.get(&number)
+        };
+        let mut targets = self.messages.encrypted().chain(&self.messages.lost).filter(is_target);
+        lists
+            .floors
+            .get(conversation)
+            .is_some_and(|floors| targets.any(|it| floors.has_barred(it, author, current)))
     }
 
     /// Returns `true` if a device has sent by itself a deletion of a message that a user had deleted.

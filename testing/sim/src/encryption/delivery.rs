@@ -20,7 +20,7 @@
 use std::collections::BTreeMap;
 
 use iris_client_core::{ClientCore, Query};
-use iris_e2ee::{KeyBackup, ListMark};
+use iris_e2ee::KeyBackup;
 use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, Seq, UserId};
 
 use super::device_lists::States;
@@ -172,12 +172,7 @@ impl World {
                 || messages.text(message.id).is_some_and(|text| text.phase == Phase::Last)
                 || both.is_some_and(|(mark, list)| mark.names(list))
         });
-        let is_current = |list: Option<ListMark>| {
-            list.zip(lists.states.get(user).and_then(States::newest))
-                .is_none_or(|(mark, list)| mark.names(list))
-        };
-        let is_below_floor =
-            lists.floors.get(conversation).is_some_and(|it| it.hides(message, user, is_current));
+        let is_below_floor = lists.floors.get(conversation).is_some_and(|it| it.hides_now(message, user));
         if !has_access || !has_identity || is_below_floor {
             return Right::None;
         }

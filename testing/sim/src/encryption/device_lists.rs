@@ -66,6 +66,14 @@ impl States {
     /// Returns `true` if this state has begun with the loss of a device, or with a new identity.
     pub(super) fn begins_with_distrust(&self, position: usize) -> bool {
         let change = self.0.get(position).and_then(|list| list.changes().next_back());
-        matches!(change, Some((ListChange::Remove { is_lost: true, .. } | ListChange::Create(_), _)))
+        matches!(
+            change,
+            Some((
+                ListChange::Remove { is_lost: true, .. }
+                    | ListChange::RemoveLost { .. }
+                    | ListChange::Create(_),
+                _
+            ))
+        )
     }
 }

@@ -215,10 +215,8 @@ impl World {
         match device.status.clone() {
             Some(EncryptionStatus::Ready { .. }) => {
                 if let Some((device, is_lost)) = person.to_remove.first_key_value() {
-                    self.ask_noted(
-                        index,
-                        EncryptionQuery::RemoveDevice { device: device.clone(), is_lost: *is_lost },
-                    );
+                    let query = self.removal_of(device.clone(), *is_lost);
+                    self.ask_noted(index, query);
                 } else if !self.is_traffic {
                     self.seek_admission(index);
                 }
@@ -291,8 +289,9 @@ impl World {
             device.asked = (process.incarnation, BTreeMap::new());
         }
         self.encryption.people[device.person].has_lost_keys |= query == EncryptionQuery::ResetIdentity.into();
-        if let Query::Encryption(EncryptionQuery::RemoveDevice { device: lost, is_lost: true }) = &query {
-            self.encryption.calm.lost.insert(lost.clone());
+        self.encryption.calm.note_loss(&query);
+        if matches!(query, Query::Encryption(EncryptionQuery::RemoveLostDevice { .. })) {
+            self.encryption.acted.insert(Switch::DatedLosses);
         }
         device.asked.1.insert(number, query);
         (0..self.devices.len()).for_each(|other| self.note_empty_removals(other));

@@ -1,8 +1,8 @@
 //! Handles the outputs of a client core, and checks E1 for each message that it shows.
 
 use iris_client_core::{
-    Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Failure,
-    Outcome, Query, SettledMessage, StoreOperation, WaitReason,
+    Alarm, ClientEvent, ContentError, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
+    Failure, Outcome, Query, SettledMessage, StoreOperation, WaitReason,
 };
 use iris_types::{Body, BodyKind, ErrorCode, GroupChange, InboxMessage, Refusal, Target};
 
@@ -175,13 +175,22 @@ impl World {
     fn query_ended(&mut self, index: usize, asked: Option<Query>, failure: Option<EncryptionFailure>) {
         let person = &mut self.encryption.people[self.encryption.devices[index].person];
         match (asked, failure) {
-            (Some(Query::Encryption(EncryptionQuery::RemoveDevice { device, .. })), None) => {
+            (
+                Some(Query::Encryption(
+                    EncryptionQuery::RemoveDevice { device, .. }
+                    | EncryptionQuery::RemoveLostDevice { device, .. },
+                )),
+                None,
+            ) => {
                 person.to_remove.remove(&device);
                 for other in self.encryption.live_devices() {
                     if self.devices[other].name == device {
                         self.switch_off(other);
                     }
                 }
+            }
+            (Some(Query::Encryption(EncryptionQuery::Agree { with, user })), None) => {
+                self.check_agreement(index, &with, &user);
             }
             // A sign-in gives the key again. A second device can have tried it before the first has installed it.
             (_, Some(EncryptionFailure::WrongRecoveryKey)) if self.encryption.choices.wipes.is_some() => {}
@@ -225,11 +234,17 @@ impl World {
             }
             Outcome::Failed(Failure::Refused(refusal)) => match refusal.code {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
-                ErrorCode::NotAllowed => scenario.choices.swarm.is_some() && scenario.may_lack_role(number),
+                ErrorCode::NotAllowed => {
+                    scenario.choices.swarm.is_some()
+                        && (scenario.may_lack_role(number) || scenario.may_be_below_floor(number))
+                }
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
                 _ => false,
             },
+            Outcome::Failed(Failure::Content(ContentError::BeforeNewKeys)) => {
+                scenario.may_be_below_floor(number)
+            }
             Outcome::Failed(Failure::Content(error)) => scenario.may_lack_target(index, number, error),
         };
         if !is_excused && !scenario.attacker.is_active {

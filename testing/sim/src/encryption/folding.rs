@@ -80,7 +80,8 @@ impl<'a> Folding<'a> {
             let is_lost = scenario.is_from_lost_device(change, lists);
             let is_doubted_deletion =
                 matches!(content, Content::Deletion { .. }) && scenario.may_be_lost(change.id);
-            let weight = if is_in_log && floors.is_some_and(|floors| floors.forbids(change, message)) {
+            let weight = if is_in_log && floors.is_some_and(|floors| floors.forbids(change, content, message))
+            {
                 Weight::Forbidden
             } else if is_exact || is_in_log && !is_doubted_deletion && world.has_to_read(index, change, lists)
             {

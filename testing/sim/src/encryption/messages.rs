@@ -6,7 +6,7 @@ use bytes::Bytes;
 use iris_client_core::{Content, MessageNumber, Restored, TimelinePage, UnsentMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, InboxMessage, MessageId, Policy, Seq,
-    Target, UserId,
+    Target, Timestamp, UserId,
 };
 use iris_vnode::Side;
 use iris_vnode::events::{Authorship, MessageEvent};
@@ -43,6 +43,7 @@ pub(super) struct Committed {
     pub(super) seq: Seq,
     pub(super) id: MessageId,
     pub(super) author: UserId,
+    pub(super) sent_at: Timestamp,
     pub(super) body: Body,
 }
 
@@ -128,7 +129,7 @@ impl Messages {
     }
 
     pub(super) fn note_committed(&mut self, event: MessageEvent) {
-        let MessageEvent { conversation, authorship, seq, id, body, .. } = event;
+        let MessageEvent { conversation, authorship, seq, id, sent_at, body, .. } = event;
         let known = self.conversations.entry(conversation).or_default();
         let author = match authorship {
             Authorship::Group { author } => author,
@@ -138,7 +139,7 @@ impl Messages {
             }
         };
         self.removed.extend(body.attributes().removes.iter().map(|removed| removed.id));
-        known.messages.insert(seq, Committed { conversation, seq, id, author, body });
+        known.messages.insert(seq, Committed { conversation, seq, id, author, sent_at, body });
     }
 
     /// Returns the last `seq` of each conversation.

@@ -22,11 +22,13 @@
 //! | G6 | cells that are restored rejoin the others, which lose nothing | `rejoins.rs` |
 //! | T1 | all devices show the same replies, edits, reactions and deletions, and deleted texts stay away | `timelines.rs`, `folding.rs`, `deletions.rs` |
 //! | I1 | a new identity, and those whom it adds, read, change and remove nothing earlier | `floors.rs`, `secrecy.rs`, `folding.rs` |
+//! | I2 | after an agreement, the member reads the earlier messages from boxes alone | `agreements.rs` |
 //! | I3 | exactly what a lost device has written is marked, and its loss changes nothing that was read | `folding.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
 mod actions;
+mod agreements;
 mod attacker;
 mod boxes;
 mod calm;
@@ -60,7 +62,7 @@ mod wire;
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{InvitationSecret, KeyChange, MessageNumber};
-use iris_types::{ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
+use iris_types::{ConversationId, DeviceId, KeyEventNumber, MessageId, Timestamp, UserId};
 
 pub use choices::{HARSH_SEEDS_FROM, Server};
 pub use phases::run;
@@ -126,8 +128,8 @@ struct Theft {
 
 #[derive(Default)]
 struct Calm {
-    /// The devices that their users have reported as lost.
-    lost: BTreeSet<DeviceId>,
+    /// The devices that their users have reported as lost, each with the earliest and the latest date. No date counts as zero.
+    lost: BTreeMap<DeviceId, (Timestamp, Timestamp)>,
     /// The lines about changed keys that each device shows in each conversation.
     lines: BTreeMap<(usize, ConversationId), Vec<KeyChange>>,
 }
@@ -161,6 +163,7 @@ pub enum Check {
     G6,
     T1,
     I1,
+    I2,
     I3,
     Calm,
     Alarm,
@@ -211,6 +214,8 @@ pub struct Totals {
     pub reported_lost: u64,
     /// Lines of timelines that were compared with the log.
     pub lines: u64,
+    /// Messages that an agreement has given back by a box.
+    pub given_back: u64,
 }
 
 impl Totals {
@@ -231,6 +236,7 @@ impl Totals {
         self.repeated += other.repeated;
         self.reported_lost += other.reported_lost;
         self.lines += other.lines;
+        self.given_back += other.given_back;
     }
 }
 
@@ -252,6 +258,7 @@ impl std::fmt::Display for Totals {
             self.repeated, self.reported_lost
         )?;
         writeln!(f, "timelines: {} lines compared", self.lines)?;
+        writeln!(f, "agreements: {} messages given back", self.given_back)?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(
             f,

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | all that a user's devices ever stored | messages from while the user was not a member, except earlier ones if the history was ever open |
 //! | all that a device stored whose key has left the device list | messages after a key event that names the new list, and those of the last phase |
-//! | those of a new identity that had no keys | messages for the former identity, unless the history was ever open |
+//! | those of a new identity that had no keys | messages for the former identity, unless the history was ever open or a member has agreed |
 //! | those of a new identity, or of a user whom it has let in | messages below the floor, also of an open history. This is I1 |
 //! | the storage of a device at one moment, without a key backup | messages that it had shown, and those after its next re-key |
 
@@ -202,6 +202,9 @@ impl Scenario {
             let is_former = |mark: ListMark| !is_own(mark) && states.position(mark) < first;
             marks.iter().any(|(named, mark)| *named == user && is_former(*mark))
                 && !self.messages.open_histories(message.conversation).contains(&true)
+                && !lists.floors.get(&message.conversation).is_some_and(|floors| {
+                    floors.has_agreed(&user, |identity| is_own(ListMark { identity, entry: 1 }))
+                })
         });
         let earlier = self.below_floor(&user, |list| list.is_some_and(is_own), lists);
         let name = format!("the new identity of d{index}");

@@ -18,7 +18,6 @@ devices-deletes-copy-messages-in = Das löscht die Kopie deiner Nachrichten in d
 devices-revoke-for-ever = Endgültig entfernen
 devices-device-is-signed-out = Das Gerät wird abgemeldet.
 devices-if-no-longer-use = Wenn du es nicht mehr benutzt: Das Gerät wird abgemeldet und bekommt keine neuen Nachrichten. Niemand sonst merkt etwas.
-devices-if-somebody-else-may = Wenn jemand anderes es haben könnte: dasselbe, und alle sehen eine Warnung an jeder darauf geschriebenen Nachricht, auch an deinen eigenen. Das kannst du später nicht mehr wählen.
 devices-device-that-was-signed = Ein abgemeldetes Gerät
 devices-name-of-device = Name des Geräts
 panels-settings = Einstellungen

@@ -18,7 +18,6 @@ devices-deletes-copy-messages-in = This deletes the copy of your messages in thi
 devices-revoke-for-ever = Revoke for ever
 devices-device-is-signed-out = The device is signed out.
 devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
-devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
 devices-device-that-was-signed = A device that was signed out
 devices-name-of-device = Name of the device
 panels-settings = Settings

@@ -109,9 +109,9 @@ export class Keys {
   }
 
   /** Revokes a device. Only a browser that encrypts can also remove it from the device list. */
-  revoke(device: string, lost = false): Promise<void> {
+  revoke(device: string): Promise<void> {
     const { iris } = this.#app;
-    return this.isOn ? iris.encryption.remove(device, { lost }) : iris.devices.revoke(device);
+    return this.isOn ? iris.encryption.remove(device) : iris.devices.revoke(device);
   }
 
   /** Keeps the former list if the server cannot be asked. The next connection asks again. */

@@ -2,6 +2,7 @@
 
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
+import { keyChangeText, placeOfChange } from './past.js';
 import { cannotReadText, firstKeysText, isAlarm, type Warning, warningText, withoutKeysText } from './warnings.js';
 import { t } from './words.js';
 
@@ -9,8 +10,9 @@ import { t } from './words.js';
 export interface Line {
   text: string;
   isAlarm: boolean;
-  /** Label of a button that opens the lock's panel. */
+  /** Label of a button. It opens the lock's panel, unless it gives the earlier messages back to the user `agreesTo`. */
   button?: string;
+  agreesTo?: string;
 }
 
 /** A line, and the index of the item before which it stands. */
@@ -41,10 +43,10 @@ function plainTextLines(chat: Chat): Placed[] {
 /** Gives each identity reset one grey line. */
 function keyChangeLines(chat: Chat, me: string): Placed[] {
   const { items, has_older } = chat.timeline.state.value;
-  return chat.keyChanges.value.flatMap(({ user, at, after }): Placed[] => {
-    const later = items.findIndex(({ seq, sent_at }) => seq === undefined || (seq > after && sent_at > at));
-    if (later === 0 && has_older) return [];
-    return [{ at: later < 0 ? items.length : later, text: warningText({ name: 'identity_changed', user }, me), isAlarm: false }];
+  return chat.keyChanges.value.flatMap((change): Placed[] => {
+    const line = { at: placeOfChange(change, items), text: keyChangeText(change, me), isAlarm: false };
+    if (line.at === 0 && items.length > 0 && has_older) return [];
+    return [change.can_agree ? { ...line, button: t('past-give', { name: displayName(change.user) }), agreesTo: change.user } : line];
   });
 }
 

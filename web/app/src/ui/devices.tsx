@@ -9,6 +9,7 @@ import { deviceName } from '../model/keys.js';
 import { warningText } from '../model/warnings.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
+import { Loss } from './loss.js';
 import { IconButton, SidePanel } from './parts.js';
 import { RecoverySettings } from './recovery.js';
 
@@ -91,38 +92,29 @@ function DeviceLine({ app, device, isSignedOut }: LineProps & { isSignedOut: boo
 /** The ways to remove a device, each with its consequences. */
 function Removal({ app, device }: LineProps) {
   const { current, state } = device;
-  const revoke = async (lost: boolean) => {
+  const revoke = async () => {
     const { encryption } = app.iris;
-    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), t('devices-device-is-removed'));
+    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device)), t('devices-device-is-removed'));
     await app.keys.readDevices();
   };
   if (current) {
     return <Way label={t('sign-out')} text={t('devices-deletes-copy-messages-in')} act={() => app.signOut()} />;
   }
-  if (state !== 'approved') return <Way label={t('devices-revoke-for-ever')} text={t('devices-device-is-signed-out')} act={() => revoke(false)} />;
+  if (state !== 'approved') return <Way label={t('devices-revoke-for-ever')} text={t('devices-device-is-signed-out')} act={revoke} />;
   return (
     <>
-      <Way
-        label={t('devices-revoke-for-ever')}
-        text={t('devices-if-no-longer-use')}
-        act={() => revoke(false)}
-      />
-      <Way
-        label={t('revoke-as-lost-or')}
-        text={t('devices-if-somebody-else-may')}
-        isDanger
-        act={() => revoke(true)}
-      />
+      <Way label={t('devices-revoke-for-ever')} text={t('devices-if-no-longer-use')} act={revoke} />
+      <Loss app={app} device={device} />
     </>
   );
 }
 
-function Way({ label, text, isDanger = false, act }: { label: string; text: string; isDanger?: boolean; act: () => Promise<void> }) {
+function Way({ label, text, act }: { label: string; text: string; act: () => Promise<void> }) {
   const id = useId();
   return (
     <div class="device-choice">
       <p id={id}>{text}</p>
-      <button type="button" class={`button ${isDanger ? 'button-danger' : 'button-quiet is-danger'}`} aria-describedby={id} onClick={() => void act()}>
+      <button type="button" class="button button-quiet is-danger" aria-describedby={id} onClick={() => void act()}>
         {label}
       </button>
     </div>

@@ -28,6 +28,10 @@ export function Limits(): JSX.Element {
           {t('limits-anybody-who-one-devices')}
         </p>
       </section>
+      <section aria-label={t('limits-administrator')}>
+        <h3>{t('limits-administrator')}</h3>
+        <p class="hint">{t('limits-administrator-takes-over')}</p>
+      </section>
       <section aria-label={t('limits-dishonest-server')}>
         <h3>{t('limits-dishonest-server')}</h3>
         <ul class="facts">

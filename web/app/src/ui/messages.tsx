@@ -2,7 +2,9 @@
 
 import type { Item, Lost as LostMessage, Outgoing, Refusal } from '@iris/sdk';
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
+import type { Chat } from '../model/chat.js';
 import { explainCode } from '../model/errors.js';
 import { dayName, dayOf, fullTime, shortTime } from '../model/format.js';
 import { fileLabel } from '../model/gist.js';
@@ -41,14 +43,20 @@ function isRun(one: Item | undefined, other: Item | undefined): boolean {
 }
 
 /** Lines about the encryption of a chat. */
-export function Lines({ app, lines = [] }: { app: App; lines: readonly Line[] | undefined }) {
+export function Lines({ app, chat, lines = [] }: { app: App; chat: Chat; lines: readonly Line[] | undefined }) {
+  const [isAgreeing, setAgreeing] = useState(false);
+  const agree = async (user: string): Promise<void> => {
+    setAgreeing(true);
+    await app.run(() => app.iris.encryption.agree(chat.with, user));
+    setAgreeing(false);
+  };
   return (
     <>
-      {lines.map(({ text, isAlarm, button }) => (
+      {lines.map(({ text, isAlarm, button, agreesTo }) => (
         <div class={`change about-keys${isAlarm ? ' is-alarm' : ''}`}>
           {text}{' '}
           {button && (
-            <button type="button" class="link" onClick={() => (app.panel.value = 'encryption')}>
+            <button type="button" class="link" disabled={isAgreeing} onClick={() => void (agreesTo === undefined ? (app.panel.value = 'encryption') : agree(agreesTo))}>
               {button}
             </button>
           )}
@@ -68,7 +76,7 @@ export const Row = memo(
             <span>{dayName(item.sent_at)}</span>
           </div>
         )}
-        <Lines app={app} lines={lines} />
+        {lines && <Lines app={app} chat={chat} lines={lines} />}
         {unread && (
           <div class="unread-line" role="separator">
             <span>{t('chat-unread-line')}</span>

@@ -6,6 +6,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { isLookedAt } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
+import { closedCount } from '../model/past.js';
 import type { Move } from '../model/timeline.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -74,7 +75,7 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     const below = distanceToEnd(box);
     const atEnd = !has_newer && below < AT_END;
     setAtEnd(atEnd);
-    const isNearEdge = (has_older && box.scrollTop < NEAR) || (has_newer && below < NEAR);
+    const isNearEdge = (has_older && box.scrollTop < NEAR && closedCount(chat, app.user) === 0) || (has_newer && below < NEAR);
     if (atEnd) {
       timeline.followEnd();
       return;

@@ -1,5 +1,6 @@
 /** The messages of a chat. The page holds a window of them, so it has as many elements for 100,000 messages as for 200. */
 
+import type { Item } from '@iris/sdk';
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
@@ -11,6 +12,7 @@ import { linesOf } from '../model/lines.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName } from '../model/names.js';
 import { isMessage } from '../model/outbox.js';
+import { closedCount } from '../model/past.js';
 import { lookAtMarks } from '../model/receipts.js';
 import { t } from '../model/words.js';
 import { focusField } from './composer.js';
@@ -41,7 +43,9 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const isOnItsWay = timeline.move.value?.to === 'unread' && !firstUnread && fetching && app.state.value.status !== 'connecting';
   const lines = linesOf(chat, app.keys.warnings.value, app.user);
   const tabStop = items.find(({ key }) => key === focused) ?? items.findLast((item) => !isLine(item));
-  const rows = items.map((item, at) => (
+  const closed = closedCount(chat, app.user);
+  const lastClosed = items[closed - 1];
+  const rows = items.map((item, at) => at >= closed && (
     <Row
       key={item.key}
       app={app}
@@ -73,9 +77,9 @@ export function Timeline({ app, chat }: Props): JSX.Element {
         onFocusIn={({ target }) => setFocused((target as Element).closest<HTMLElement>('[data-key]')?.dataset.key)}
       >
         <div class="timeline-column">
-          {isOnItsWay ? <Skeletons /> : <Top app={app} chat={chat} />}
+          {isOnItsWay ? <Skeletons /> : lastClosed ? <Closed last={lastClosed} /> : <Top app={app} chat={chat} />}
           {!isOnItsWay && rows}
-          {!has_newer && !loading && <Lines app={app} lines={lines.get(items.length)} />}
+          {!has_newer && !loading && <Lines app={app} chat={chat} lines={lines.get(items.length)} />}
           {!has_newer && !loading && <Bottom app={app} chat={chat} />}
         </div>
       </div>
@@ -125,6 +129,15 @@ function Top({ app, chat }: Props): JSX.Element {
     <div class="beginning">
       <p>{rich(chat.lastSeq.value === 0 ? 'chat-say-hello' : begun, { name: <strong>{chat.name.value}</strong> })}</p>
       {isStranger && <p>{aboutName({ is: 'unknown', user: chat.user ?? '' })}</p>}
+    </div>
+  );
+}
+
+/** Stands for all messages up to `last`, which the user's new keys do not open. Seeing it marks them as read. */
+function Closed({ last }: { last: Item }): JSX.Element {
+  return (
+    <div class="change" data-key={last.key} data-seq={last.seq}>
+      {t('past-closed')}
     </div>
   );
 }

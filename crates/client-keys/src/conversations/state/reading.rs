@@ -8,6 +8,7 @@ use iris_types::keys::{KeyEvent, KeyLogPage};
 use iris_types::limits::{EARLIER_KEY_EVENTS_MAX, EARLIER_KEY_EVENTS_PAGE};
 use iris_types::{KeyEventNumber, UserId};
 
+use super::floors::KnownFloors;
 use crate::users::Moment;
 
 /// Progress of reading a key log.
@@ -30,6 +31,7 @@ pub(crate) struct Reading {
     /// Users whom a trusted member admits in a replaced key log, by key events that can be from before the device began.
     pub(crate) early_users: BTreeSet<UserId>,
     pub(crate) grants: Option<GrantCheck>,
+    pub(crate) replay: Replay,
     pub(crate) earlier: EarlierEvents,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
     pub(crate) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
@@ -81,45 +83,81 @@ impl EarlierEvents {
     }
 }
 
-/// Progress of the check for one user's root keys.
-#[derive(Debug)]
-pub(crate) struct GrantCheck {
-    pub(crate) asker: (UserId, ListMark),
-    pub(crate) roots: BTreeMap<KeyEventNumber, RootKey>,
-    /// The last key event that was checked, and the last one that has to be.
+/// A second read of the key log, forwards.
+#[derive(Debug, Default)]
+pub(crate) struct Walk {
+    /// The last key event that was checked.
     pub(crate) after: KeyEventNumber,
-    pub(crate) end: KeyEventNumber,
     pub(crate) events: VecDeque<KeyEvent>,
-    /// The admissions that valid key events have led to.
+    /// `true` if the server shows no further key event.
+    pub(crate) is_cut: bool,
+    /// The admissions that valid key events have led to, and their floors.
     pub(crate) admissions: Option<Admissions>,
-    /// The key epochs whose root keys have given their proofs, and are not granted yet.
-    pub(crate) proven: Vec<KeyEventNumber>,
-    pub(crate) granted: Vec<KeyEventNumber>,
+    pub(crate) floors: KnownFloors,
 }
 
-impl GrantCheck {
-    pub(crate) fn take_page(&mut self, after: KeyEventNumber, page: KeyLogPage) {
+impl Walk {
+    /// Takes the key events that follow `after`. There are none after a refusal.
+    pub(crate) fn take_page(&mut self, after: KeyEventNumber, events: Vec<KeyEvent>) {
         if after != self.after || !self.events.is_empty() {
-            return; // The page was for an earlier check.
+            return; // The page was for an earlier walk.
         }
         let numbers = std::iter::successors(after.next(), |number| number.next());
-        let events = page.events.into_iter().zip(numbers);
+        let events = events.into_iter().zip(numbers);
         self.events = events.map_while(|(event, number)| (event.number == number).then_some(event)).collect();
-        if self.events.is_empty() {
-            self.end = after;
-        }
+        self.is_cut = self.events.is_empty();
     }
 
     pub(crate) fn is_at(&self, number: KeyEventNumber) -> bool {
         self.events.front().is_some_and(|event| event.number == number)
     }
 
+    pub(crate) fn advance(&mut self) {
+        self.after = self.events.pop_front().map_or(self.after, |event| event.number);
+    }
+}
+
+/// Progress of the replay of a key log, which gives the floors from before the device began.
+#[derive(Debug, Default)]
+pub(crate) struct Replay {
+    /// `true` if the conversation's step has to go on with it.
+    pub(crate) is_wanted: bool,
+    /// `true` if the server has not shown the key log that the device has followed.
+    pub(crate) has_failed: bool,
+    pub(crate) walk: Walk,
+}
+
+/// Progress of the check for one user's root keys.
+#[derive(Debug)]
+pub(crate) struct GrantCheck {
+    pub(crate) asker: (UserId, ListMark),
+    pub(crate) roots: BTreeMap<KeyEventNumber, RootKey>,
+    pub(crate) walk: Walk,
+    /// The last key event that has to be checked.
+    pub(crate) end: KeyEventNumber,
+    /// The key epochs whose root keys have given their proofs, and are not granted yet.
+    pub(crate) proven: Vec<KeyEventNumber>,
+    pub(crate) grants: Grants,
+}
+
+/// The result of a check, by key epochs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Grants {
+    /// Those that the admissions grant.
+    pub(crate) signed: BTreeSet<KeyEventNumber>,
+    /// Those of them that no floor withholds.
+    pub(crate) granted: BTreeSet<KeyEventNumber>,
+}
+
+impl GrantCheck {
     pub(crate) fn grant(&mut self) {
         let (user, list) = &self.asker;
-        let admission = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
+        let admission = self.walk.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
         let admission = admission.filter(|it| it.list.is_some_and(|mark| mark.identity == list.identity));
         if let Some(since) = admission.and_then(|admission| admission.since) {
-            self.granted.extend(self.proven.extract_if(.., |epoch| since <= *epoch));
+            let reach = self.walk.floors.reach(user, since);
+            self.grants.signed.extend(self.proven.iter().filter(|epoch| since <= **epoch));
+            self.grants.granted.extend(self.proven.extract_if(.., |epoch| reach <= *epoch));
         }
     }
 }

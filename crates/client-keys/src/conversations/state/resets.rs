@@ -2,12 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use iris_e2ee::IdentityHash;
 use iris_types::{Seq, Timestamp, UserId};
 
 use crate::KeyChange;
 
 /// The beginning of an identity hash, as admissions have it.
 pub(crate) type Identity = [u8; 16];
+
+pub(crate) fn identity_of(hash: IdentityHash) -> Identity {
+    std::array::from_fn(|at| hash.0[at])
+}
 
 #[derive(Debug, Default)]
 pub(crate) struct Resets {

@@ -62,6 +62,8 @@ impl RosterState {
 pub(crate) enum GroupQuery {
     State,
     Admit(UserId),
+    /// The conversation has its progress.
+    Agree,
     /// An invitation or addition that is held back until the user is admitted.
     Held(UserId),
     /// The same, on its way to the server.
@@ -75,6 +77,6 @@ pub(crate) enum GroupQuery {
 
 impl GroupQuery {
     pub(crate) const fn needs_re_key(&self) -> bool {
-        matches!(self, Self::Admit(_) | Self::Held(_))
+        matches!(self, Self::Admit(_) | Self::Agree | Self::Held(_))
     }
 }

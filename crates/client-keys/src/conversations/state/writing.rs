@@ -7,6 +7,8 @@ use iris_e2ee::{KeyEventHash, Member, Pending, Prekey, RootKey};
 use iris_types::keys::{KeyEvent, KeyEventKind};
 use iris_types::{KeyEventNumber, Monotonic, Refusal, Timestamp, UserId};
 
+use super::resets::Identity;
+use crate::EncryptionFailure;
 use crate::conversations::fields::decode;
 use crate::users::Moment;
 
@@ -35,6 +37,40 @@ pub(crate) struct Planning {
     pub(crate) polls: u32,
     /// Time at which the keys are read again.
     pub(crate) poll_at: Option<Monotonic>,
+}
+
+/// The progress of an agreement of this device's user. It is not stored, because the person can repeat it.
+#[derive(Debug)]
+pub(crate) struct Agreement {
+    pub(crate) user: UserId,
+    pub(crate) identity: Identity,
+    /// The users who have inherited the floor, as far as they get history boxes.
+    pub(crate) heirs: Vec<UserId>,
+    /// The key epoch of the floor that is lowered.
+    pub(crate) below: Option<KeyEventNumber>,
+    /// The root keys from below it that were found so far.
+    pub(crate) found: BTreeMap<KeyEventNumber, RootKey>,
+    pub(crate) is_gathered: bool,
+    /// The granted root keys that no box has had yet, the newest first, and how many of them the next key event has.
+    pub(crate) roots: Vec<RootKey>,
+    pub(crate) planned: usize,
+    pub(crate) failure: Option<EncryptionFailure>,
+}
+
+impl Agreement {
+    pub(crate) const fn new(user: UserId, identity: Identity) -> Self {
+        Self {
+            user,
+            identity,
+            heirs: Vec::new(),
+            below: None,
+            found: BTreeMap::new(),
+            is_gathered: false,
+            roots: Vec::new(),
+            planned: 0,
+            failure: None,
+        }
+    }
 }
 
 /// State of a conversation about users whose clients do not encrypt. It is not stored.

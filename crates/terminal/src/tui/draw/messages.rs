@@ -8,7 +8,7 @@ use ratatui::text::Line;
 use ratatui::widgets::Paragraph;
 
 use super::item::{item_lines, notice_lines, unsent_lines};
-use crate::encryption::keys_changed;
+use crate::encryption::key_change;
 use crate::tui::app::{App, Link, RenderResult};
 use crate::tui::thread::Thread;
 use crate::tui::view::Position;
@@ -167,9 +167,7 @@ impl Blocks<'_> {
                 |item: &Item| item.seq.is_none_or(|seq| seq > change.after && item.sent_at > change.at);
             self.items.iter().position(is_later).unwrap_or(self.items.len()) == index
         });
-        changes
-            .flat_map(|change| notice_lines(&keys_changed(&change.user, &self.app.me), self.columns))
-            .collect()
+        changes.flat_map(|change| notice_lines(&key_change(change, &self.app.me), self.columns)).collect()
     }
 }
 

@@ -32,6 +32,7 @@ impl World {
             }
             6..=11 if scenario.has(Switch::Content) => self.refer_to_message(index, Switch::Content),
             12..=13 if scenario.has(Switch::Deletions) => self.refer_to_message(index, Switch::Deletions),
+            14 if scenario.has(Switch::Agreements) => self.agree_somewhere(index),
             _ => {
                 let to = self.any_target(index);
                 self.write_text(index, &to);

@@ -17,6 +17,11 @@ pub const BUGS: &[(Bug, Check)] = &[
     (Bug::StubSkipped, Check::Calm),
     (Bug::DeletedStubUnexplained, Check::T1),
     (Bug::LostEditUndone, Check::I3),
+    (Bug::DateOfLossIgnored, Check::I3),
+    (Bug::FloorNotInherited, Check::I1),
+    (Bug::EarlierMessageEdited, Check::I1),
+    (Bug::EarlierMessageRemoved, Check::I1),
+    (Bug::HistoryNotBoxed, Check::I2),
 ];
 
 /// The seeds to run, and the way to run them.

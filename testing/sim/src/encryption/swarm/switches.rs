@@ -26,6 +26,8 @@ pub enum Switch {
     SignOuts,
     /// A user removes a device as lost.
     LostDevices,
+    /// A user says until when they had a lost device.
+    DatedLosses,
     /// A device loses its storage, and is approved again.
     Reinstalls,
     /// A device goes on from an older copy of its storage.
@@ -38,6 +40,8 @@ pub enum Switch {
     FreshStarts,
     /// Somebody else starts over as a user, and reaches for the past with a changed client.
     TakeOvers,
+    /// Members give the earlier messages back to whoever has started over.
+    Agreements,
     /// Devices leave so few one-time prekeys at the server that they run out.
     ScarcePrekeys,
     /// A setting: no user has a key backup.
@@ -87,6 +91,8 @@ impl Switch {
     const fn needs(self) -> &'static [Self] {
         match self {
             Self::MemberChanges | Self::OpenHistory => &[Self::Groups],
+            Self::DatedLosses => &[Self::LostDevices],
+            Self::Agreements => &[Self::FreshStarts],
             Self::Thefts => &[Self::NoKeyBackup],
             Self::VnodeMoves | Self::MemberFaults | Self::Regions => &[Self::Cluster],
             Self::HomeMoves | Self::RegionCuts | Self::RegionOutages => &[Self::Cluster, Self::Regions],
@@ -103,12 +109,14 @@ impl Switch {
                 Self::NewDevices,
                 Self::SignOuts,
                 Self::LostDevices,
+                Self::DatedLosses,
                 Self::Reinstalls,
                 Self::Copies,
                 Self::Wipes,
                 Self::Resets,
                 Self::FreshStarts,
                 Self::TakeOvers,
+                Self::Agreements,
                 Self::Days,
             ],
             // A cluster stops member by member.
