@@ -104,7 +104,7 @@ test('a phone scans the QR code, and reads the history after its own code is typ
   await laptop.click('[aria-label="Revoke Firefox on Android"]');
   await laptop.waitForSelector('.device-choice:has-text("Nobody else notices") >> text=Revoke for ever');
   await assertAccessible(laptop, 'ways to remove a device');
-  await laptop.click('.device-choice:has-text("everybody sees a warning") >> text=Revoke as lost or stolen');
+  await laptop.click('.device-choice:has-text("everybody sees a mark") >> text=Revoke as lost or stolen');
   await phone.waitForSelector('text=This browser was signed out');
 });
 

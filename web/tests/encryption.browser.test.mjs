@@ -220,7 +220,7 @@ test('a message says why it waits: a client that does not encrypt, or a changed 
   await lea.waitForSelector('text=This browser is not approved any more');
   await assertAccessible(lea, 'removed');
   await openChat(again, 'kim');
-  await waitForText(again, 'This device cannot open this message.');
+  await again.waitForSelector('text=Your new keys do not open the earlier messages');
   await write(again, 'with new keys');
   await kim.waitForSelector('.about-keys:has-text("lea’s keys have changed")');
   await say(kim, 'is that you?');
@@ -230,6 +230,40 @@ test('a message says why it waits: a client that does not encrypt, or a changed 
   await kim.tap('.is-wait button:text-is("Review")');
   await kim.tap('.panel button:text-is("Accept")');
   await waitForText(again, 'is that you?');
+});
+
+test('one click gives the earlier messages back to somebody who has started over, who reads them with everybody offline', LIMIT, async (t) => {
+  const [uma, old] = [await firstBrowser(t, 'uma'), await firstBrowser(t, 'vic')];
+  await openChat(uma, 'vic');
+  await write(uma, 'the code of the door');
+  await openChat(old, 'uma');
+  await write(old, 'I will not forget it');
+  await old.close();
+
+  const vic = await newBrowser(t, 'vic', PHONE);
+  await vic.tap('text=Start over with new keys');
+  await vic.tap('.dialog button:text-is("Start over")');
+  await openChat(vic, 'uma');
+  await vic.waitForSelector('text=Your new keys do not open the earlier messages');
+  assert.equal(await vic.locator('.bubble').count(), 0);
+  await assertAccessible(vic, 'closed history');
+  const address = vic.url();
+  await vic.goto('about:blank');
+
+  await uma.waitForSelector('.about-keys:has-text("Make sure that it really is vic")');
+  await assertAccessible(uma, 'offer of the earlier messages');
+  await uma.click('button:text-is("Give vic the earlier messages")');
+  await uma.waitForSelector('.about-keys:has-text("You have given vic the earlier messages")');
+  await write(uma, 'there you are');
+  assert.equal(await uma.locator('button:has-text("the earlier messages")').count(), 0);
+  await uma.close();
+
+  await vic.goto(address);
+  await waitForText(vic, 'the code of the door');
+  await waitForText(vic, 'I will not forget it');
+  await vic.waitForSelector('.about-keys:has-text("uma has given you the earlier messages")');
+  assert.equal(await vic.locator('text=Your new keys do not open').count(), 0);
+  await assertAccessible(vic, 'history given back');
 });
 
 test('a member whom nobody has let in raises an alarm and is admitted, and a lost device is revoked', LIMIT, async (t) => {

@@ -16,11 +16,11 @@ pub(super) fn start_old(release: Release, server: &DevServer, user: &str, device
 }
 
 /// Waits until a device asks for approval, and returns its code.
-fn code_of(chat: &mut Chat) -> Value {
+pub(super) fn code_of(chat: &mut Chat) -> Value {
     chat.wait_until("encryption", |status| status["status"] == "waiting_for_approval")["code"].clone()
 }
 
-fn approved(mut new: Chat, by: &mut Chat) -> Chat {
+pub(super) fn approved(mut new: Chat, by: &mut Chat) -> Chat {
     let code = code_of(&mut new);
     done(by, "device_approve", json!({"code": code}));
     synced(new)

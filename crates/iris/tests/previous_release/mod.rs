@@ -1,11 +1,12 @@
 //! Upgrades from the latest release and from 0.2, with their real binaries, as `docs/operate/upgrade.md` describes them.
-//! `cargo xtask test --full` builds those. All clients encrypt, and outside `clients` and `content` they are those of the release.
+//! `cargo xtask test --full` builds those. All clients encrypt, and outside `clients`, `content` and `identity` they are those of the release.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
 mod clients;
 mod cluster;
 mod content;
 mod features;
+mod identity;
 mod one_machine;
 mod regions;
 mod release;
