@@ -5,7 +5,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{BodyKind, ConversationId, Seq, Target};
 
 use super::keys::{self, ITEM, OWN, STUB};
-use super::relations::{Deletion, Revision};
+use super::relations::{Deletion, Relations, Revision};
 use super::rows::{Expiry, Legibility, Message, Named, earlier, is_doubtful, structured};
 use super::table::Transaction;
 
@@ -192,6 +192,8 @@ impl Transaction<'_> {
         }
         let message = match &stored {
             Some(stored) => stored.clone().merged(message, arrived.is_recheck),
+            // Its relations may have come before the last doubt, so the first look at the message checks them.
+            None if arrived.named.relations != Relations::default() => Message { epoch: 0, ..message },
             None => message,
         };
         self.apply_relations(name, arrived.named, Some(message), stored.as_ref());

@@ -208,8 +208,10 @@ impl Transaction<'_> {
         let mut stale = lines.lines.iter().filter(|line| is_outdated(line) || lacks_key(line));
         let first = seq_of(stale.next()?.position);
         let last = stale.next_back().map_or(first, |line| seq_of(line.position));
-        // The relations of a message come behind it, and may be affected, too.
-        let before = lines.seqs.end.min(chat.newest.saturating_add(1));
+        // The relations of a message come behind it, also behind the page, and may be affected, too.
+        let outdated = lines.lines.iter().filter(|line| is_outdated(line));
+        let end = outdated.map(|line| line.last_change.0.saturating_add(1)).fold(lines.seqs.end, u64::max);
+        let before = end.min(chat.newest.saturating_add(1));
         Some(Recheck { first, last, before, epoch: self.head.epoch })
     }
 

@@ -36,11 +36,13 @@ pub(super) struct Line {
     reply_to: Option<Reference>,
     /// Epoch in which a decrypted or deleted message was last checked for doubt.
     pub(super) checked_in: Option<u64>,
+    /// The last edit or reaction that is shown, or zero.
+    pub(super) last_change: Seq,
 }
 
 impl Line {
     pub(super) const fn new(position: Position, item: Item) -> Self {
-        Self { position, item, reply_to: None, checked_in: None }
+        Self { position, item, reply_to: None, checked_in: None, last_change: Seq::ZERO }
     }
 }
 
@@ -68,6 +70,8 @@ impl<'a> View<'a> {
         let key = message.key();
         let is_checked = is_decrypted(&message.entry.body) || message.is_deleted();
         let Message { entry, number, expires_at, epoch, mut relations } = message;
+        let changes = relations.edits.iter().chain(&relations.reactions);
+        let last_change = changes.map(|change| change.seq).max().unwrap_or_default();
         self.add_unsent_relations(&entry.from, Some(entry.id), number, &mut relations);
         let Folded { kind, is_doubtful, reply_to } = fold(&entry.from, &entry.body, &relations);
         let item = Item {
@@ -80,7 +84,7 @@ impl<'a> View<'a> {
             ..Item::new(key, entry.from, entry.sent_at, kind)
         };
         let checked_in = is_checked.then_some(epoch);
-        Line { position: entry.seq.0.into(), item, reply_to, checked_in }
+        Line { position: entry.seq.0.into(), item, reply_to, checked_in, last_change }
     }
 
     pub(super) fn unsent_line(&self, unsent: &Unsent) -> Line {
@@ -94,7 +98,7 @@ impl<'a> View<'a> {
             sending: Some(if message.is_queued { Sending::Queued } else { Sending::Waiting }),
             ..Item::new(own_key(message.number), self.me.clone(), unsent.at.unwrap_or(self.now), kind)
         };
-        Line { position: UNSENT + Position::from(message.number.0), item, reply_to, checked_in: None }
+        Line { reply_to, ..Line::new(UNSENT + Position::from(message.number.0), item) }
     }
 
     /// Returns the item of a message, `None` if the device has none or it has expired.

@@ -111,6 +111,33 @@ fn loss_of_a_device_marks_its_stored_texts_and_edits() {
 }
 
 #[test]
+fn loss_marks_an_edit_that_came_before_its_target_or_lies_behind_the_page() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let target = write(&mut world, ALICE, &to("bob"), "pay alice");
+    for _ in 0..5 {
+        write(&mut world, ALICE, &to("bob"), "and so on");
+    }
+    world.calm();
+    let tablet = approved(&mut world, BOB, "tablet");
+    send(&mut world, laptop, &to("bob"), Draft::edit(target, "pay the thief").unwrap());
+    world.calm();
+    world.carry_out(
+        ALICE,
+        EncryptionQuery::RemoveDevice { device: DeviceId::new("laptop").unwrap(), is_lost: true },
+    );
+    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    for at in [BOB, tablet] {
+        let mut first_page = || {
+            world.calm();
+            whole_page(&mut world, at, &to("alice"), &Anchor::Before("s3".to_owned()), 2).items
+        };
+        first_page();
+        assert_eq!(lines(&first_page()), ["(doubtful) pay the thief", "and so on"], "device {at}");
+    }
+}
+
+#[test]
 fn deletion_that_comes_before_the_loss_of_its_device_erases_and_is_marked() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let laptop = approved(&mut world, ALICE, "laptop");

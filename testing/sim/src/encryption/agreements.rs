@@ -14,8 +14,8 @@ use crate::device::user_name;
 use crate::world::World;
 
 impl World {
-    /// Lets the user of a device press the button of a line about changed keys, if it shows one.
-    pub(super) fn agree_somewhere(&mut self, index: usize) {
+    /// Returns the agreements that the lines about changed keys offer on a device.
+    pub(super) fn offered_agreements(&self, index: usize) -> Vec<EncryptionQuery> {
         let own = &self.devices[index].user;
         let mut offers = Vec::new();
         for with in self.encryption.messages.targets_of(own, false) {
@@ -24,9 +24,7 @@ impl World {
                 offers.push(EncryptionQuery::Agree { with: with.clone(), user: line.user.clone() });
             }
         }
-        if let Some(query) = self.random.choice(offers) {
-            self.ask_noted(index, query);
-        }
+        offers
     }
 
     /// Checks that the boxes for a user have each root key that the agreeing device has had, from the user's `since` on.

@@ -18,6 +18,8 @@ impl World {
         }
         let lacks_recovery_key = scenario.people[device.person].recovery_key.is_none();
         let lacks_group = scenario.messages.groups_asked == 0;
+        let mut offers =
+            if scenario.has(Switch::Agreements) { self.offered_agreements(index) } else { Vec::new() };
         match self.random.u8(..20) {
             0..=9 if lacks_group && scenario.has(Switch::Groups) && device.is_ready() => {
                 self.create_group(index);
@@ -32,7 +34,10 @@ impl World {
             }
             6..=11 if scenario.has(Switch::Content) => self.refer_to_message(index, Switch::Content),
             12..=13 if scenario.has(Switch::Deletions) => self.refer_to_message(index, Switch::Deletions),
-            14 if scenario.has(Switch::Agreements) => self.agree_somewhere(index),
+            14..=19 if !offers.is_empty() => {
+                let offer = offers.swap_remove(self.random.usize(..offers.len()));
+                self.ask_noted(index, offer);
+            }
             _ => {
                 let to = self.any_target(index);
                 self.write_text(index, &to);
