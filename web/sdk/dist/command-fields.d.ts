@@ -106,6 +106,7 @@ export interface CommandFields {
     unblock: {
         user: string;
     };
+    blocked: Record<string, never>;
     presence: {
         users: Array<string>;
         group?: string | undefined;
@@ -142,6 +143,8 @@ export interface CommandFields {
     device_remove: {
         device: string;
         lost?: boolean | undefined;
+        /** The time until which the user had a lost device for sure. Only what it has sent since is marked. */
+        since?: number | undefined;
     };
     recovery_create: {
         current?: string | undefined;
@@ -176,6 +179,12 @@ export interface CommandFields {
         with?: string | undefined;
         group?: string | undefined;
         on: boolean;
+    };
+    agree: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        user: string;
     };
     group_admit: {
         group: string;

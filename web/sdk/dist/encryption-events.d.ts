@@ -160,4 +160,12 @@ export interface KeyChange {
     user: string;
     at: number;
     after: number;
+    /** The new keys lack earlier messages that the user had. This and the following fields are only on a user's last change. */
+    past_closed?: boolean;
+    /** The command `agree` can give such messages back. */
+    can_agree?: boolean;
+    /** The users whom the new keys have added. They lack the same messages, and an agreement covers them. */
+    added?: Array<string>;
+    /** The member who has given earlier messages back. */
+    agreed_by?: string;
 }

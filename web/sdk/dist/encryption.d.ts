@@ -39,6 +39,11 @@ export declare class Encryption {
     remove(device: string, { lost }?: {
         lost?: boolean | undefined;
     }): Promise<void>;
+    /**
+     * Removes a lost device that the user had for sure until `since`, in milliseconds since 1970. Only what it has sent from then on
+     * is marked. Without that time, or with one in the future, everything is.
+     */
+    removeLost(device: string, since?: number): Promise<void>;
     /** Makes a recovery key, which no device keeps. If the user has one, only that key, as `current`, can replace it. */
     createRecoveryKey(current?: string): Promise<string>;
     /**
@@ -78,4 +83,10 @@ export declare class Encryption {
      * confirms all whom {@link Encryption.conversation} has last listed as `unconfirmed`.
      */
     admit(group: string, user: string): Promise<void>;
+    /**
+     * Gives the earlier messages of a conversation back to a member who has started over, and to those whom that member has added
+     * since. Whoever has a recovery link can start over, so call this only for a person who has made sure who it is. `can_agree` in
+     * the notice `keys_changed` says where it helps.
+     */
+    agree(of: With, user: string): Promise<void>;
 }

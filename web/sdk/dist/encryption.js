@@ -37,6 +37,13 @@ export class Encryption {
     remove(device, { lost = false } = {}) {
         return this.#change('device_remove', { device, lost });
     }
+    /**
+     * Removes a lost device that the user had for sure until `since`, in milliseconds since 1970. Only what it has sent from then on
+     * is marked. Without that time, or with one in the future, everything is.
+     */
+    removeLost(device, since) {
+        return this.#change('device_remove', { device, lost: true, since });
+    }
     /** Makes a recovery key, which no device keeps. If the user has one, only that key, as `current`, can replace it. */
     async createRecoveryKey(current) {
         return (await this.#ask('recovery_key', 'recovery_create', { current })).key;
@@ -101,6 +108,14 @@ export class Encryption {
      */
     admit(group, user) {
         return this.#change('group_admit', { group, user });
+    }
+    /**
+     * Gives the earlier messages of a conversation back to a member who has started over, and to those whom that member has added
+     * since. Whoever has a recovery link can start over, so call this only for a person who has made sure who it is. `can_agree` in
+     * the notice `keys_changed` says where it helps.
+     */
+    agree(of, user) {
+        return this.#change('agree', { ...of, user });
     }
     async #change(command, fields) {
         await this.#ask('done', command, fields);

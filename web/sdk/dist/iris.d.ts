@@ -154,7 +154,9 @@ export declare class Iris {
     }): Promise<void>;
     /** Reports that the user is writing or has stopped. May be called at each key press. Has no effect without a connection. */
     typing(target: Target, on: boolean): Promise<void>;
-    /** Refuses direct messages of a user. The user is not told. */
+    /** Returns the users whom this one has blocked. Their messages in common groups still arrive. */
+    blocked(): Promise<string[]>;
+    /** Refuses a user's direct messages, invitations and additions to groups, and declines the open invitations. The user can notice. */
     block(user: string): Promise<void>;
     unblock(user: string): Promise<void>;
     settings(): Promise<Settings>;

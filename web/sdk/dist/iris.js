@@ -298,7 +298,12 @@ export class Iris {
     async typing(target, on) {
         await this.#tab.call('say', { command: 'typing', fields: { ...withTarget(target), on } });
     }
-    /** Refuses direct messages of a user. The user is not told. */
+    /** Returns the users whom this one has blocked. Their messages in common groups still arrive. */
+    async blocked() {
+        const { items } = await this.#commands.ask('conversations', 'blocked', {});
+        return items.flatMap((item) => ('with' in item ? item.with : []));
+    }
+    /** Refuses a user's direct messages, invitations and additions to groups, and declines the open invitations. The user can notice. */
     async block(user) {
         await this.#commands.ask('done', 'block', { user });
     }
