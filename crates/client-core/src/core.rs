@@ -22,6 +22,7 @@ mod own_entry;
 mod pump;
 mod refusals;
 mod restores;
+mod take_back;
 mod tickets;
 mod timeline;
 mod timeline_news;

@@ -58,6 +58,7 @@ impl Label {
     pub(crate) const SENDER_KEY: Self = Self("iris sender key 1");
     pub(crate) const SHARED_KEYS: Self = Self("iris shared keys 1");
     pub(crate) const SIGNED_PREKEY: Self = Self("iris signed prekey 1");
+    pub(crate) const TAKE_BACK: Self = Self("iris take back 1");
     pub(crate) const TRANSCRIPT: Self = Self("iris transcript 1");
     pub(crate) const USER_KEY: Self = Self("iris user key 1");
     pub(crate) const WELCOME: Self = Self("iris welcome 1");

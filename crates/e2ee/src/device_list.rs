@@ -186,6 +186,11 @@ impl DeviceList {
         entries.map(|entry| (entry.change, entry.signer))
     }
 
+    /// Returns the devices that are or were in the list, once for each of their keys.
+    pub(crate) fn all_members(&self) -> impl Iterator<Item = &Member> {
+        self.keys.iter().map(|listed| &listed.member)
+    }
+
     /// Returns `true` if the device is or was in the list with this key.
     #[must_use]
     pub fn has_had(&self, member: &Member) -> bool {

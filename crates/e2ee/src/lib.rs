@@ -55,6 +55,7 @@ mod root_key_box;
 mod safety_number;
 mod secret;
 mod sender_key;
+mod take_back;
 mod transcript;
 mod update_path;
 mod user_key;

@@ -29,7 +29,7 @@ const GUARANTEED: u8 = 2;
 /// 21+p+t 1  kind of the body; 1 is text, 2 encrypted; 0, which only the server writes, and local kinds are refused
 /// 22+p+t 2  length of the body, b
 /// 24+p+t b  body
-///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed; 16 to 21 = attributes
+///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed; 16 to 23 = attributes
 /// ```
 impl Payload for SendMessage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -62,7 +62,7 @@ fn check(
 ) -> Result<SendMessage, ErrorCode> {
     let (id, previous) = (message_id(id)?, previous.map(message_id).transpose()?);
     let to = to.check()?;
-    if kind == BodyKind::CHANGE || kind.is_local() {
+    if kind.is_local() {
         return Err(ErrorCode::InvalidBody);
     }
     Ok(SendMessage {
@@ -95,7 +95,13 @@ pub(crate) fn decode(payload: &[u8]) -> Result<(RequestId, SendMessage), DecodeE
             Ok(SendMessage { body, ..send })
         });
     }
-    send.map(|send| (request, send)).map_err(|code| refused(request, code))
+    send.and_then(check_kind).map(|send| (request, send)).map_err(|code| refused(request, code))
+}
+
+/// Refuses the kind that only the server writes, except for a well-formed statement that takes a message back.
+fn check_kind(send: SendMessage) -> Result<SendMessage, ErrorCode> {
+    let is_special = send.body.kind() == BodyKind::CHANGE || send.body.attributes().take_back.is_some();
+    if is_special && send.body.as_take_back().is_none() { Err(ErrorCode::InvalidBody) } else { Ok(send) }
 }
 
 fn put_durability(out: &mut Vec<u8>, durability: Durability) {
@@ -155,8 +161,9 @@ pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
 /// becomes an error code in its own item, and does not affect the others.
 pub(crate) fn decode_batch(payload: &[u8]) -> Result<Vec<BatchedSend>, DecodeError> {
     let mut reader = Reader::new(payload);
-    let mut items =
-        reader.batch(SEND_BYTES_MIN, |reader| Ok((reader.request()?, SendMessage::read(reader)?)))?;
+    let mut items = reader.batch(SEND_BYTES_MIN, |reader| {
+        Ok((reader.request()?, SendMessage::read(reader)?.and_then(check_kind)))
+    })?;
     let durability = read_durability(reader)?;
     if durability != Some(Durability::Quorum) {
         items.iter_mut().for_each(|(_, send)| set_durability(send, durability));

@@ -11,12 +11,13 @@
 //! 20  file: id (16)
 //! 21  mentions: for each user the length of the name (1) and the name
 //! 22  current_timer: seconds (4)
+//! 23  take_back: a signed statement (112)
 //! ```
 
 use std::fmt;
 
 use crate::limits::{MENTIONS_MAX, REMOVES_MAX, TIMER_SECONDS_MAX, TIMER_SECONDS_MIN};
-use crate::{ConversationId, MessageId, Seq, Timestamp, UserId};
+use crate::{ConversationId, MessageId, Seq, TakeBack, Timestamp, UserId};
 
 const TAG_QUIET: u8 = 16;
 const TAG_REMOVES: u8 = 17;
@@ -25,6 +26,7 @@ const TAG_EXPIRES_AT: u8 = 19;
 const TAG_FILE: u8 = 20;
 const TAG_MENTIONS: u8 = 21;
 const TAG_CURRENT_TIMER: u8 = 22;
+const TAG_TAKE_BACK: u8 = 23;
 
 /// Attributes of a message. They are not signed, so a reader acts on the signed content instead.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,6 +48,8 @@ pub struct Attributes {
     /// Timer that is in force. Only the server sets it, on the conversation's newest message in a page of the history,
     /// and only if the timer is on.
     pub current_timer: Option<Timer>,
+    /// Statement of an author who deletes an own message without the right to write.
+    pub take_back: Option<Box<TakeBack>>,
 }
 
 /// A message that another one removes.
@@ -86,6 +90,7 @@ impl Attributes {
             file: None,
             mentions: Vec::new(),
             current_timer: None,
+            take_back: None,
         }
     }
 
@@ -146,6 +151,9 @@ impl Attributes {
         if let Some(timer) = self.current_timer {
             put_field(&mut out, TAG_CURRENT_TIMER, &timer.0.to_be_bytes());
         }
+        if let Some(statement) = &self.take_back {
+            put_field(&mut out, TAG_TAKE_BACK, &statement.encode());
+        }
         out
     }
 
@@ -179,6 +187,9 @@ impl Attributes {
             TAG_FILE => self.file = Some(FileId(array(field)?)),
             TAG_MENTIONS => self.mentions = read_users(field)?,
             TAG_CURRENT_TIMER => self.current_timer = Some(Timer(u32::from_be_bytes(array(field)?))),
+            TAG_TAKE_BACK => {
+                self.take_back = Some(Box::new(TakeBack::decode(field).ok_or(InvalidAttributes)?))
+            }
             _ => {}
         }
         Ok(())
@@ -295,6 +306,7 @@ mod tests {
             file: Some(FileId([4; 16])),
             mentions: vec![UserId::new("bob").unwrap(), UserId::new("carol").unwrap()],
             current_timer: Timer::from_seconds(3_600),
+            take_back: Some(Box::new(TakeBack::new(removed().id, [2; 32], [3; 64]))),
         };
         let bytes = all.encode();
         assert_eq!(Attributes::decode(&bytes), Ok(all));

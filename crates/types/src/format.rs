@@ -51,6 +51,8 @@ impl Format {
     pub const TAKE_BACK: Self = Self(3);
     /// A conversation has floors, below which new identities remove nothing.
     pub const FLOORS: Self = Self(3);
+    /// The register `cell` tells that its installation has begun with this format, and may hold first keys by default.
+    pub const HELD_KEY_DEFAULTS: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

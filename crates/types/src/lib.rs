@@ -38,6 +38,7 @@ pub mod request;
 pub mod shedding;
 pub mod storage;
 mod stub;
+mod take_back;
 pub mod text;
 pub mod traces;
 pub mod user;
@@ -61,5 +62,6 @@ pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, 
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
 pub use storage::{BlockRef, ChunkId, LogId, RunName};
 pub use stub::Stub;
+pub use take_back::TakeBack;
 pub use text::{DeviceLabel, GroupDescription, GroupTitle, HookName, InvalidText};
 pub use user::{DeviceId, DeviceSummary, InvalidName, UserId};

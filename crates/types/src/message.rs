@@ -198,7 +198,12 @@ impl Body {
 
     /// Wraps an encoded [`crate::Change`] in a body. It skips the checks of `new`, because such bytes are always valid.
     pub(crate) const fn of_change(bytes: Bytes) -> Self {
-        Self { kind: BodyKind::CHANGE, bytes, extras: None }
+        Self::unchecked(BodyKind::CHANGE, bytes)
+    }
+
+    /// Wraps bytes that are known to be valid for their kind.
+    pub(crate) const fn unchecked(kind: BodyKind, bytes: Bytes) -> Self {
+        Self { kind, bytes, extras: None }
     }
 
     /// Returns the body with `attributes` instead of those that it has.

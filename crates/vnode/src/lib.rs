@@ -69,6 +69,7 @@ pub mod spare;
 pub mod stored_hook;
 pub mod stream_ends;
 pub mod streams;
+mod take_back;
 pub mod times;
 pub mod token_bucket;
 pub mod uploads;

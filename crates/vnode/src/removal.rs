@@ -30,7 +30,8 @@ pub(crate) type Removals = BTreeMap<(MessageKey, Timestamp), MessageId>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemovalTarget {
     name: RemovedMessage,
-    author: Author,
+    pub(crate) author: Author,
+    pub(crate) is_stub: bool,
     sent_at: Timestamp,
     is_group_change: bool,
 }
@@ -54,6 +55,7 @@ impl RemovalTarget {
         (row.id == name.id).then(|| Self {
             name,
             author: row.author.clone(),
+            is_stub: row.body.as_stub().is_some(),
             sent_at: row.sent_at,
             is_group_change,
         })

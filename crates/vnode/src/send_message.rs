@@ -123,9 +123,13 @@ fn check_new(
 ) -> Result<(Authorship, Seq), ErrorCode> {
     check_id(send.id, now, lookups)?;
     check_device(lookups)?;
-    let authorship = conversation.may_write(author)?;
-    check_users(lookups)?;
-    check_body(conversation, &send.body, lookups.requires_encryption)?;
+    let authorship = conversation.may_send(author, &send.body)?;
+    if send.body.attributes().take_back.is_some() {
+        crate::take_back::check_targets(author, &send.body, &lookups.targets)?;
+    } else {
+        check_users(lookups)?;
+        check_body(conversation, &send.body, lookups.requires_encryption)?;
+    }
     check_attributes(conversation, author, &send.body)?;
     check_upload(conversation, author, &send.body, now)?;
     check_removes(conversation, author, &lookups.targets)?;

@@ -10,6 +10,8 @@ use crate::{ClientCore, ContentError, MessageNumber, Now, Outcome, UnsentMessage
 pub(super) enum Form {
     Plain,
     Encrypted(Body),
+    /// The statement of a deletion, with its attributes.
+    TakeBack(Body),
     /// The message waits, and is queued again when it can go on.
     Held,
 }
@@ -23,6 +25,9 @@ impl ClientCore {
         let turn = Turn { me, outputs: &mut self.outputs, clock: &self.clock, jitter: &mut self.random, now };
         match encryption.keys.prepare(place.unsent, place.before, &turn) {
             Outbound::Encrypted(body) => return Form::Encrypted(body),
+            Outbound::TakeBack(statement) => {
+                return Form::TakeBack(super::take_back::body_of(&statement, &place.unsent.body));
+            }
             Outbound::Plain if place.unsent.body.kind() != BodyKind::DRAFT => return Form::Plain,
             Outbound::Plain => self.fail(number, ContentError::NotEncrypted),
             Outbound::Encrypt => self.encrypt(&place.unsent.clone(), now),

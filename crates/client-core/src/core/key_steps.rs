@@ -96,7 +96,7 @@ impl ClientCore {
             self.encryption.as_mut().and_then(|it| it.keys.conclude(id, stepped, now.monotonic))
         {
             self.journal_work().end_waiting_repeats(target, &readiness);
-            self.end_waiting_sends(target, &readiness);
+            self.end_waiting_sends(target, &readiness, now);
             self.end_waiting_queries(target, &readiness, now);
         }
         has_progressed
@@ -119,7 +119,7 @@ impl ClientCore {
     }
 
     /// Goes on with the messages that have waited for the MLS group to be up to date.
-    fn end_waiting_sends(&mut self, to: &Target, readiness: &Readiness) {
+    fn end_waiting_sends(&mut self, to: &Target, readiness: &Readiness, now: Now) {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let keys = &mut encryption.keys;
         let waiting = || -> Vec<MessageNumber> {
@@ -134,7 +134,7 @@ impl ClientCore {
                 }
             }
             Readiness::Refused(refusal) => {
-                waiting().into_iter().for_each(|number| self.fail(number, *refusal))
+                waiting().into_iter().for_each(|number| self.take_back_or_fail(number, *refusal, now))
             }
         }
     }

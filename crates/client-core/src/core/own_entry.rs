@@ -57,7 +57,7 @@ impl ClientCore {
                             None => self.fail(number, code),
                         }
                     }
-                    Some((number, _)) => self.fail(number, code),
+                    Some((number, _)) => self.take_back_or_fail(number, code.into(), now),
                     None => self.outbox.unawaited_result(id),
                 }
             }

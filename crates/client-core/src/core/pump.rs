@@ -91,18 +91,21 @@ impl ClientCore {
                 if self.journal_work().end_forgotten_repeat(number) || !self.complete_draft(number, now) {
                     continue;
                 }
-                let ciphertext = match self.outbound(number, now) {
+                let form = match self.outbound(number, now) {
                     Form::Held => continue,
                     Form::Plain if self.journal_work().refuse_plain_repeat(number) => continue,
-                    Form::Plain => None,
-                    Form::Encrypted(body) => Some(body),
+                    form => form,
                 };
                 let id = || new_message_id(&self.clock, &mut self.random, now);
                 let attempt = self.outbox.attempt(number, id, &mut self.outputs);
                 if let (MessageAttempt::Transmit(mut message), Some(connection)) =
                     (attempt, self.link.ready())
                 {
-                    message.body = wire_body(message.body, ciphertext, self.has_attributes);
+                    message.body = match form {
+                        Form::TakeBack(body) => body,
+                        Form::Encrypted(body) => wire_body(message.body, Some(body), self.has_attributes),
+                        Form::Plain | Form::Held => wire_body(message.body, None, self.has_attributes),
+                    };
                     connection
                         .send(self.requests.start(RequestPurpose::Send(number), now.monotonic), &message);
                 }

@@ -65,7 +65,7 @@ impl ClientCore {
             // The application has given its own body the kind of encrypted messages. No retry would change the answer.
             ErrorCode::KeysChanged if self.encryption.is_none() => self.fail(number, refusal),
             code if code.is_retryable() => self.outbox.refused(number, retry),
-            _ => self.fail(number, refusal),
+            _ => self.take_back_or_fail(number, refusal, now),
         }
     }
 

@@ -41,6 +41,10 @@ impl Outbox {
         Some(Turn { unsent, before: before.map(|before| &before.unsent) })
     }
 
+    pub(crate) fn unsent(&self, number: MessageNumber) -> Option<&UnsentMessage> {
+        self.sends.get(&number).map(|pending| &pending.unsent)
+    }
+
     pub(crate) fn in_flight(&self, number: MessageNumber) -> Option<&UnsentMessage> {
         self.sends
             .get(&number)

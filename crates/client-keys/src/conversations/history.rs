@@ -50,6 +50,9 @@ impl Conversation {
                     entry.body = body;
                 }
                 Some(result) => self.wait_in_history(w, entry, result?.as_ref(), &held.patience)?,
+                None if entry.body.attributes().take_back.is_some() => {
+                    self.open_statement(w, &entry.from, &mut entry.body, &held.patience)?;
+                }
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }
             entry.body = inherit(entry.body.clone(), &delivered);

@@ -53,6 +53,7 @@ mod share;
 mod state;
 mod stored;
 mod tag;
+mod take_back;
 mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet};

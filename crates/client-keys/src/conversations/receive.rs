@@ -232,6 +232,11 @@ impl Keys {
             message.body = placeholder(BodyKind::REJECTED);
             return Ok(());
         }
+        if message.body.attributes().take_back.is_some() {
+            return self.with_conversation(&target, turn, |it, w| {
+                it.open_statement(w, &message.from, &mut message.body, patience)
+            });
+        }
         let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));
         let is_entry = matches!(&change, Some(Change::Added(user) | Change::Invited(user)) if user == me);
         let stub = message.body.as_stub();

@@ -25,6 +25,8 @@ pub enum Outbound {
     Plain,
     /// Send this ciphertext.
     Encrypted(Body),
+    /// Send this statement, because the message is a deletion that may not be written.
+    TakeBack(iris_types::TakeBack),
     /// Pass it to [`Keys::encrypt`].
     Encrypt,
     /// Bring it again when its conversation is [`crate::Readiness::Ready`], or when the message before it is settled.
@@ -93,6 +95,9 @@ impl Keys {
         let to = &unsent.to;
         let id = to.conversation(turn.me);
         let version = keys.version;
+        if let Some(statement) = keys.ciphertext(unsent).and_then(super::take_back::statement_in) {
+            return Outbound::TakeBack(statement);
+        }
         // Such a server would take a ciphertext without comparing it with the key log.
         if self.requests.is_server_old && !keys.conversation(id, to).writes_plain_text() {
             self.want_keys(to, turn.me);
@@ -305,7 +310,7 @@ impl Keys {
     }
 
     /// Stores or deletes the ciphertext of a message, and returns the former one.
-    fn set_ciphertext(
+    pub(super) fn set_ciphertext(
         &mut self,
         number: MessageNumber,
         value: Option<Ciphertext>,

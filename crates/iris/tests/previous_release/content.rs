@@ -10,7 +10,7 @@ use super::features::{Features, ServerApi};
 use super::release::Release;
 use crate::bot::{Bot, answer};
 use crate::conversations::{at, event, post, start, texts, timeline_when};
-use crate::encryption::{client_of, group, hear, say, synced};
+use crate::encryption::{client_of, done, group, hear, say, synced};
 use crate::support::{Chat, DevServer, iris, run};
 
 /// The bot as Iris 0.2 and 0.3 have it, in the form of `git show`.
@@ -127,4 +127,35 @@ fn bot_of_the_release_catches_up_over_pages_of_changes_and_answers_replies() {
     let is_answer = |event: &&Value| event["message"]["from"] == "dicebot";
     assert_eq!(alice.seen.iter().filter(is_answer).count(), 2);
     assert_calm(&[&alice]);
+}
+
+#[test]
+fn released_clients_chat_on_after_a_former_member_has_taken_a_message_back() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(start_old(Release::V0_2, &server, "bob", "old"));
+    let mut carol = synced(start_old(Release::LATEST, &server, "carol", "old"));
+    let [mut alice, mut dave] = ["alice", "dave"].map(|user| synced(start(&server, user, "new")));
+    let tea = group(&mut dave, &["alice", "bob", "carol"]);
+    // A client of 0.2 writes only in a group whose creator has signed the admissions.
+    say(&mut dave, &tea, "welcome");
+    let mistake = post(&mut alice, "alice", "send", at(&tea, json!({"text": "wrong chat"})));
+    for chat in [&mut bob, &mut carol, &mut dave] {
+        hear(chat, "wrong chat");
+    }
+    done(&mut dave, "group_remove", at(&tea, json!({"user": "alice"})));
+    post(&mut alice, "alice", "delete", at(&tea, json!({"message": mistake})));
+    say(&mut bob, &tea, "one");
+    hear(&mut carol, "one");
+    say(&mut carol, &tea, "two");
+    hear(&mut bob, "two");
+    timeline_when(&mut dave, &tea, |page| texts(page) == ["welcome", "deleted", "one", "two"]);
+    for chat in [&mut bob, &mut carol] {
+        let before = chat.seen.len();
+        chat.ask("history", at(&tea, json!({"limit": 100})), "history_end");
+        let readable: Vec<&str> =
+            chat.seen[before..].iter().filter_map(|event| event["message"]["text"].as_str()).collect();
+        assert_eq!(readable, ["welcome", "one", "two"]);
+    }
+    assert_calm(&[&alice, &bob, &carol, &dave]);
 }

@@ -136,6 +136,12 @@ impl FrameHandler<'_> {
             Request::ListBlocked(_) if !connection.config.capabilities.contains(Capabilities::FORMAT_3) => {
                 refuse(connection, id, ErrorCode::UnknownOpcode);
             }
+            Request::SendMessage(send)
+                if send.body.attributes().take_back.is_some()
+                    && !connection.config.capabilities.contains(Capabilities::FORMAT_3) =>
+            {
+                refuse(connection, id, ErrorCode::InvalidBody);
+            }
             request => self.submit(connection, id, request),
         }
     }

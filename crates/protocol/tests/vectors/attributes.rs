@@ -7,7 +7,8 @@ use iris_protocol::read_inbox::OwnSent;
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::request::{Request, RequestId, SendMessage};
 use iris_types::{
-    Attributes, Body, Durability, FileId, HistoryEntry, Offset, RemovedMessage, Seq, Timer, Timestamp,
+    Attributes, Body, Durability, FileId, HistoryEntry, Offset, RemovedMessage, Seq, TakeBack, Timer,
+    Timestamp,
 };
 use serde_json::{Value, json};
 
@@ -26,7 +27,7 @@ fn with(body: Body, set: impl FnOnce(&mut Attributes)) -> Body {
 }
 
 /// Returns frames of a client, each with its attributes as JSON.
-fn client() -> [(ClientFrame, Value); 3] {
+fn client() -> [(ClientFrame, Value); 4] {
     let send = |body| {
         let (to, durability) = (user("bob").into(), Durability::Quorum);
         request(2, Request::SendMessage(SendMessage { id: id(2), to, previous: None, body, durability }))
@@ -40,10 +41,14 @@ fn client() -> [(ClientFrame, Value); 3] {
         attributes.file = Some(FileId::from_bytes([0xf1; 16]));
         attributes.mentions = vec![user("bob"), user("carol")];
     });
+    let removes = json!([{"seq": 41, "id": hex(&id(1).to_bytes())}]);
+    let statement = TakeBack::new(id(1), [0xa1; 32], [0xa2; 64]);
+    let take_back = statement.to_body(deletion.attributes().removes.clone());
     [
-        (send(deletion), json!({"quiet": true, "removes": [{"seq": 41, "id": hex(&id(1).to_bytes())}]})),
+        (send(deletion), json!({"quiet": true, "removes": removes})),
         (send(timer), json!({"timer": 3_600})),
         (send(file), json!({"file": hex(&[0xf1; 16]), "mentions": ["bob", "carol"]})),
+        (send(take_back), json!({"quiet": true, "removes": removes, "take_back": hex(&statement.encode())})),
     ]
 }
 
@@ -103,5 +108,25 @@ fn vector_with_attributes_reads_and_writes_back() {
     for (frame, _) in server() {
         let (opcode, payload) = frames.next().unwrap();
         assert_eq!(ServerFrame::decode(opcode, payload), Ok(frame));
+    }
+}
+
+#[test]
+fn stub_is_refused_unless_it_is_exactly_a_statement() {
+    let statement = TakeBack::new(id(1), [1; 32], [2; 64]).to_body(Vec::new());
+    let words = text("words").with_attributes(statement.attributes().clone());
+    for body in [words.to_stub(), words, statement.with_attributes(Attributes::new())] {
+        let send = SendMessage {
+            id: id(2),
+            to: user("bob").into(),
+            previous: None,
+            body,
+            durability: Durability::Quorum,
+        };
+        let mut bytes = Vec::new();
+        request(2, Request::SendMessage(send)).encode(&mut bytes).unwrap();
+        let (opcode, payload) = single(&bytes);
+        let error = format!("{:?}", ClientFrame::decode(opcode, payload).unwrap_err());
+        assert!(error.contains("InvalidBody"), "{error}");
     }
 }

@@ -51,6 +51,7 @@ fn users_to_check<'a>(
 ) -> &'a [UserId] {
     let refuses_unknown = cx.config.limits.refuses_unknown_users;
     match (&pending.command, &pending.author) {
+        (ConversationCommand::Send(send), _) if send.body.attributes().take_back.is_some() => &[],
         (ConversationCommand::Send(_) | ConversationCommand::PutKeyEvent(_), Author::Side(side)) => {
             recipients::to_check(conversation, *side, refuses_unknown).map_or(&[], std::slice::from_ref)
         }

@@ -52,7 +52,8 @@ fn look_up(
         cx.defect(NOT_QUEUED);
         return LookupResult::Waiting;
     };
-    if conversation.may_write(&front.author).is_err() {
+    if matches!(&front.command, ConversationCommand::Send(send) if conversation.may_send(&front.author, &send.body).is_err())
+    {
         return LookupResult::Known(Vec::new()); // The decision refuses the message.
     }
     // A refusal of a message from another cell would hold up that cell's stream.

@@ -29,7 +29,9 @@ use crate::removal::report::report_deletions;
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
-    if send.body.has_attributes() && cx.format < Format::ATTRIBUTES {
+    let needed =
+        if send.body.attributes().take_back.is_some() { Format::TAKE_BACK } else { Format::ATTRIBUTES };
+    if send.body.has_attributes() && cx.format < needed {
         // An edge may learn of the new format a moment before this worker.
         return refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default());
     }

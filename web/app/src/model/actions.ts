@@ -26,8 +26,11 @@ export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {
   return canAnswer(app, chat, item) && item.from === app.user && !chat.isPlain(item);
 }
 
+/** Returns `true` if the user can delete an item. An own message needs no right to write. */
 export function canDelete(app: App, chat: Chat, item: Item): boolean {
-  return canAnswer(app, chat, item) && (item.from === app.user || chat.isAdmin);
+  const isOwn = item.type === 'message' && item.from === app.user;
+  if (isOwn && app.keys.isOn && item.encrypted === true) return true;
+  return canAnswer(app, chat, item) && (isOwn || chat.isAdmin);
 }
 
 /** Blocks a person, which also declines that person's invitations, or ends the block. */

@@ -110,3 +110,24 @@ fn deletion_is_not_queued_on_a_nearly_full_disk() {
     regions.pass(1_000);
     assert_eq!(regions.texts(&anna), [STUB, "deletion"]);
 }
+
+#[test]
+fn blocked_author_in_another_cell_takes_a_message_back_behind_a_cut() {
+    let mut regions = Regions::new(2, small());
+    let anna = regions.user_in(0, "anna");
+    let bert = regions.user_in(1, "bert");
+    let id = regions.id();
+    regions.queue(&bert, message(id, &anna, "text"));
+    regions.pass(1_000);
+    crate::blocks::block(regions.home(&anna), &anna, &bert, true);
+    regions.pass(1_000);
+    regions.cut_both_ways(0, 1);
+    let mut statement = message(regions.id(), &anna, "unused");
+    statement.body =
+        iris_types::TakeBack::new(id, [1; 32], [2; 64]).to_body(vec![RemovedMessage::new(Seq(1), id)]);
+    regions.queue(&bert, statement);
+    regions.heal();
+    regions.pass(10_000);
+    assert_eq!(regions.texts(&anna), [STUB, "<state>", STUB]);
+    assert_eq!(regions.texts(&bert), [STUB, STUB]);
+}
