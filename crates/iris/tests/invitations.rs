@@ -102,7 +102,13 @@ fn message_waits_if_the_server_holds_no_first_keys() {
         let mut alice = server.chat("alice", "a");
         alice.send("bob", "the disk is full");
         assert_eq!(alice.wait_for("send_waits")["name"], "no_keys");
-        assert!(!fs::read_to_string(log).unwrap().contains("first keys"));
+        let log = fs::read_to_string(log).unwrap();
+        let held: Vec<bool> = log
+            .lines()
+            .filter(|line| line.contains("first keys"))
+            .map(|line| line.contains("server API"))
+            .collect();
+        assert_eq!(held, Vec::from_iter((setting == "required = true").then_some(true)));
     }
 }
 

@@ -204,14 +204,8 @@ impl Default for Hooks {
 pub struct Encryption {
     /// `true` if messages that are not end-to-end encrypted are refused.
     pub required: bool,
-    hold_first_keys: Option<bool>,
-}
-
-impl Encryption {
-    /// Returns `true` if the server makes and holds a key for a user who is written to before the first login.
-    pub(crate) fn holds_first_keys(self) -> bool {
-        self.hold_first_keys.unwrap_or(!self.required)
-    }
+    pub(crate) hold_first_keys: Option<bool>,
+    pub(crate) hold_first_keys_in_groups: Option<bool>,
 }
 
 /// Settings of the workers for batching, flushing and caching. Tests use small values.

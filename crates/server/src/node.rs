@@ -6,7 +6,7 @@ mod core_node;
 mod descriptors;
 mod edge_node;
 mod enrolment;
-mod first_keys;
+pub(crate) mod first_keys;
 pub(crate) mod offline_core;
 mod operators;
 mod parts;
@@ -160,7 +160,7 @@ async fn serve(
     let maintenance = core.as_ref().map(|core| core.maintain(config, &status)).transpose()?;
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
-    announce_start(config, &addresses);
+    announce_start(&addresses);
     let tasks = follow_settings(config, &health, core.as_ref(), edge.as_ref(), requests);
     run_until_stopped(&mut reported, &mut signals, &credentials, edge.as_ref(), reporter, tasks).await?;
 
@@ -323,8 +323,7 @@ async fn run_until_stopped(
 }
 
 /// Tells the log and systemd that the server is ready.
-fn announce_start(config: &Config, addresses: &Serving) {
-    first_keys::log_held_keys(config);
+fn announce_start(addresses: &Serving) {
     let clients = addresses.address.map(|address| format!("clients at {address}"));
     let browsers = addresses.https_address.map(|address| format!("browsers at https://{address}/"));
     let nodes = addresses.cluster_address.as_ref().map(|address| format!("edges and cores at {address}"));

@@ -114,8 +114,11 @@ impl Storage {
             (ClusterId(*random::<8>()?), (cells.count() > 1).then(|| config.id_of_cell(cells.own())));
         let (number, generation) = (cells.own().0, Generation(0));
         let format = Format::NEWEST;
+        let is_added = config.regions.get(usize::from(number)).is_some_and(|region| region.added);
         let cell = Cell {
             format,
+            // The installation that a region is added to may be older.
+            first_format: (!is_added).then_some(format),
             number,
             cells: cells.count(),
             region,

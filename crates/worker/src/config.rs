@@ -154,6 +154,8 @@ pub struct WorkerLimits {
     pub home_kept_ms: u64,
     /// Function that makes invitations, if the server holds first keys for users who have never logged in.
     pub first_keys: Option<iris_vnode::user_keys::InvitationOf>,
+    /// The users and conversations for which it holds them.
+    pub holding: iris_vnode::user_keys::Holding,
 }
 
 impl Default for WorkerLimits {
@@ -188,6 +190,7 @@ impl Default for WorkerLimits {
             has_hooks: true,
             home_kept_ms: iris_server_limits::HOME_KEPT_MS,
             first_keys: None,
+            holding: iris_vnode::user_keys::Holding::DIRECT,
         }
     }
 }

@@ -88,6 +88,7 @@ pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::rows::{FileRow, Seal};
 pub use iris_vnode::settled::{ClockDoubt, SettledClock, SettledTime};
 pub use iris_vnode::token_bucket::{Rate, TokenBucket};
+pub use iris_vnode::user_keys::Holding;
 pub use output::{Arrival, Output, StopReason};
 pub use pacing::Pacing;
 pub use peer_messages::{

@@ -175,6 +175,7 @@ impl UserKeys {
             lacks_encryption,
             user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
             invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
+            serves_groups_of: None,
             revoked: self.revoked.clone().into_iter().collect(),
         })
     }

@@ -25,7 +25,7 @@ pub(super) struct PlannedBox {
 impl Conversation {
     /// Returns the key for the box of a member with these terms.
     pub(super) fn box_key<'a>(&self, w: &'a Work<'_>, user: &UserId, terms: Admission) -> Option<BoxKey<'a>> {
-        w.users.box_key(user, terms.list, matches!(self.target, Target::User(_)), w.cx.time)
+        w.users.box_key(user, terms.list, &self.target, w.cx.time)
     }
 
     /// Returns the members of `admissions` who have a key for a box.
@@ -71,8 +71,11 @@ impl Conversation {
             self.has_sends || self.planning.is_regular || next.users.len() <= SMALL_CONVERSATION_USERS_MAX;
         let floors = self.floors_after(w, next);
         let mut planned = Vec::new();
-        for (BoxKey { key, .. }, terms) in self.addressees(w, next) {
-            let from = self.granted_from(&floors, key.user(), terms);
+        for (BoxKey { key, invitation }, terms) in self.addressees(w, next) {
+            // The server could open this box, so it has nothing of a group's past.
+            let is_held =
+                matches!(self.target, Target::Group(_)) && invitation.is_some_and(|it| it.is_held_by_server);
+            let from = self.granted_from(&floors, key.user(), terms).filter(|_| !is_held);
             let earlier = from.map(|from| self.history_box(key.user(), from)).unwrap_or_default();
             let is_first = earlier.is_empty() && self.is_first_box(w, key);
             if is_first || is_for_all || !earlier.is_empty() {

@@ -308,6 +308,7 @@ impl Keys {
             keys.due.insert(group);
         }
         let Some(((members, policy), sent)) = keys.founders.remove(&number).zip(sent) else { return }; // No group was created.
+        self.users.creators.created(sent.conversation, me, sent.sent_at);
         let conversation = keys.conversation(sent.conversation, &Target::Group(sent.conversation));
         // The server knows the id from the request on, so the device may already have followed a false key log.
         let users =

@@ -167,8 +167,11 @@ impl Conversation {
     }
 
     /// Records a change of the group that the application gets.
-    pub(super) fn change_shown(&mut self, w: &Work<'_>, message: &InboxMessage, change: &Change) {
+    pub(super) fn change_shown(&mut self, w: &mut Work<'_>, message: &InboxMessage, change: &Change) {
         let user = match change {
+            Change::Created(_) => {
+                return w.users.creators.shown(self.id, &message.from, message.sent_at, &mut w.cx);
+            }
             Change::Removed(user) => return self.departure_shown(user, message.seq),
             Change::Left(_) => return self.departure_shown(&message.from, message.seq),
             Change::Joined => &message.from,

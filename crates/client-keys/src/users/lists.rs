@@ -81,10 +81,11 @@ impl Users {
         record.refusal = page.as_ref().err().copied();
         let (user_key, invitation) =
             page.as_ref().map(|page| (page.user_key.clone(), page.invitation.clone())).unwrap_or_default();
+        let serves_groups_of = page.as_ref().ok().and_then(|page| page.serves_groups_of.clone());
         if let Ok(page) = page {
             self.adopt(user, reading.chain, page, cx);
         }
-        self.take_user_keys(user, user_key.as_deref(), invitation.as_deref(), cx);
+        self.take_user_keys(user, user_key.as_deref(), invitation.as_deref(), serves_groups_of, cx);
         self.changes.push_back(Change::DeviceList(user.clone()));
         if reading.is_outdated {
             self.begin_read(user, cx);

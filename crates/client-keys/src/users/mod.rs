@@ -22,6 +22,7 @@ mod backup_secrets;
 mod chain;
 mod check;
 mod comparisons;
+mod creators;
 mod first_list;
 mod invitation;
 mod list_facts;
@@ -125,6 +126,7 @@ pub(crate) struct Users {
     pub(super) waits_for_old_clients: bool,
     root_keys: RootKeys,
     user_keys: UserKeys,
+    pub(crate) creators: creators::Creators,
     queries: Vec<Waiting>,
     /// Recovery keys that the application has chosen, until their queries begin.
     pub(super) chosen_recovery_keys: BTreeMap<QueryNumber, RecoveryKey>,
@@ -162,6 +164,7 @@ impl Users {
             waits_for_old_clients: false,
             root_keys: RootKeys::restore(stored),
             user_keys: UserKeys::restore(stored),
+            creators: creators::Creators::restore(stored),
             queries: Vec::new(),
             chosen_recovery_keys: BTreeMap::new(),
             changes: VecDeque::new(),

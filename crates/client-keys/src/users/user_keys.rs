@@ -17,7 +17,7 @@ use iris_e2ee::{
 use iris_types::keys::{KeyRequest, USER_KEY_VALUE};
 use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Timestamp, UserId};
+use iris_types::{Target, Timestamp, UserId};
 
 use super::Users;
 use super::check::View;
@@ -49,6 +49,8 @@ struct Used {
 pub(super) struct UserKeys {
     published: BTreeMap<UserId, PublishedKey>,
     invitations: BTreeMap<UserId, (Invitation, UserKey)>,
+    /// For each user whose held key also serves groups, the bot that has to have created them.
+    serves_groups_of: BTreeMap<UserId, UserId>,
     used: BTreeMap<UserId, Used>,
     /// Time at which the last read of each user's keys has ended.
     read_at: BTreeMap<UserId, Timestamp>,
@@ -81,12 +83,13 @@ impl Users {
     /// Returns the key for the boxes of a member whom the admissions name with `mark`.
     ///
     /// The conditions for a user key are those of a Welcome. An invitation key serves only while neither this device nor the
-    /// admissions know a device list, and one that the server holds only in a direct conversation. A strict device uses none.
+    /// admissions know a device list, and one that the server holds only in a direct conversation, or in a new group of the
+    /// bot that manages the user. A strict device uses none.
     pub(crate) fn box_key(
         &self,
         user: &UserId,
         mark: Option<ListMark>,
-        is_direct: bool,
+        conversation: &Target,
         time: Timestamp,
     ) -> Option<BoxKey<'_>> {
         if let Some(list) = self.lists().get(user) {
@@ -97,9 +100,13 @@ impl Users {
         let is_old = |used: &Used| {
             time.millis_since(used.since) >= INVITATION_KEY_USED_MS && used.id == invitation.id()
         };
-        let serves = match invitation.is_held_by_server {
-            true => is_direct,
-            false => !self.user_keys.used.get(user).is_some_and(is_old),
+        let serves = match (invitation.is_held_by_server, conversation) {
+            (true, Target::User(_)) => true,
+            (true, Target::Group(group)) => {
+                let bot = self.user_keys.serves_groups_of.get(user);
+                bot.is_some() && bot == self.creators.of(*group, time)
+            }
+            (false, _) => !self.user_keys.used.get(user).is_some_and(is_old),
         };
         // A user who is known to have an identity has signed in, so the server withholds the device list.
         let has_identity = mark.is_some() || self.comparisons.identity(user).is_some();
@@ -159,14 +166,17 @@ impl Users {
         user: &UserId,
         published: Option<&[u8]>,
         invitation: Option<&[u8]>,
+        serves_groups_of: Option<UserId>,
         cx: &mut Context<'_>,
     ) {
         self.user_keys.read_at.insert(user.clone(), cx.time);
         self.user_keys.invitations.remove(user);
+        self.user_keys.serves_groups_of.remove(user);
         let Some(list) = self.lists.current.get(user) else {
             if let Some(Ok(invitation)) = invitation.map(Invitation::decode) {
                 let key = invitation.user_key(user.clone());
                 self.user_keys.invitations.insert(user.clone(), (invitation, key));
+                self.user_keys.serves_groups_of.extend(serves_groups_of.map(|bot| (user.clone(), bot)));
             }
             return;
         };

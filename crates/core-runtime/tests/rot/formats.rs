@@ -36,6 +36,7 @@ const SHARED_ID: &str = "with the id of another";
 const SEEN: &str = "seen.txt";
 pub(crate) const CELL: Cell = Cell {
     format: Format::NEWEST,
+    first_format: None,
     region: None,
     cells: 1,
     number: 0,

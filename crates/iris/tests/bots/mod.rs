@@ -3,6 +3,7 @@
 
 mod clients;
 mod console;
+mod first_keys;
 mod page;
 mod revocation;
 mod scopes;

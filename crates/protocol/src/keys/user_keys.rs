@@ -24,6 +24,7 @@ const TAG_USER_KEY: u8 = 2;
 const TAG_INVITATION: u8 = 3;
 /// Tag of the field in a DeviceList frame with the revoked devices.
 const TAG_REVOKED: u8 = 4;
+const TAG_SERVES_GROUPS_OF: u8 = 5;
 /// Tag of the empty field in a ReadDeviceList frame which asks for a first key.
 const TAG_WANTS_FIRST_KEY: u8 = 1;
 
@@ -90,7 +91,7 @@ impl Payload for ReadDeviceList {
 /// 16  1  1 when the user is known
 /// 17     list of entries (bytes), list of active devices (names)
 ///        tagged fields: 1 = the user's clients do not encrypt (empty), 2 = user key, 3 = invitation,
-///        4 = list of revoked devices: name, cause (1)
+///        4 = list of revoked devices: name, cause (1), 5 = the bot whose groups a held key serves
 /// ```
 impl Payload for DeviceListPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -116,6 +117,10 @@ impl Payload for DeviceListPage {
             out.push(TAG_REVOKED);
             put_long(out, &field);
         }
+        if let Some(bot) = &self.serves_groups_of {
+            out.push(TAG_SERVES_GROUPS_OF);
+            put_long(out, bot.as_bytes());
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
@@ -125,6 +130,7 @@ impl Payload for DeviceListPage {
         let mut lacks_encryption = false;
         let mut user_key = None;
         let mut invitation = None;
+        let mut serves_groups_of = None;
         let mut revoked = Vec::new();
         reader.clone().finish_with(|tag, bytes| {
             // The list is of use without a key, so one of another size counts as absent.
@@ -133,6 +139,7 @@ impl Payload for DeviceListPage {
                 TAG_LACKS_ENCRYPTION => lacks_encryption = true,
                 TAG_USER_KEY => user_key = key(),
                 TAG_INVITATION => invitation = key(),
+                TAG_SERVES_GROUPS_OF => serves_groups_of = iris_types::UserId::from_bytes(bytes).ok(),
                 TAG_REVOKED => revoked = Reader::new(bytes).list(3, read_revoked)?,
                 _ => {}
             }
@@ -148,6 +155,7 @@ impl Payload for DeviceListPage {
             lacks_encryption,
             user_key,
             invitation,
+            serves_groups_of,
             revoked,
         };
         Ok(bounded(is_in_bounds, page))

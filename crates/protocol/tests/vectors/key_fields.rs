@@ -231,6 +231,9 @@ fn device_list_to_json(page: &DeviceListPage) -> Value {
             fields[name] = hex(bytes).into();
         }
     }
+    if let Some(bot) = &page.serves_groups_of {
+        fields["serves_groups_of"] = bot.to_string().into();
+    }
     if !page.revoked.is_empty() {
         let revoked = page.revoked.iter();
         fields["revoked"] = revoked
@@ -253,6 +256,7 @@ fn device_list_from_json(fields: &Fields<'_>) -> DeviceListPage {
         lacks_encryption: fields.0["lacks_encryption"] == true,
         user_key: tagged("user_key"),
         invitation: tagged("invitation"),
+        serves_groups_of: fields.0["serves_groups_of"].as_str().map(|bot| UserId::new(bot).unwrap()),
         revoked: revoked
             .map(|item| (item.device(), RevocationCause::from_byte(item.u8("cause")).unwrap()))
             .collect(),

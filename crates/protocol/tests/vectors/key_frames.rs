@@ -67,7 +67,7 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
 }
 
 /// Returns pages of device lists that have each tagged field.
-fn tagged_device_lists() -> [DeviceListPage; 3] {
+fn tagged_device_lists() -> [DeviceListPage; 4] {
     let empty = DeviceListPage {
         identity: 0,
         last: 0,
@@ -78,6 +78,7 @@ fn tagged_device_lists() -> [DeviceListPage; 3] {
         lacks_encryption: false,
         user_key: None,
         invitation: None,
+        serves_groups_of: None,
         revoked: Vec::new(),
     };
     let causes = [
@@ -90,6 +91,11 @@ fn tagged_device_lists() -> [DeviceListPage; 3] {
     [
         DeviceListPage { lacks_encryption: true, ..empty.clone() },
         DeviceListPage { invitation: key.clone(), ..empty.clone() },
+        DeviceListPage {
+            invitation: key.clone(),
+            serves_groups_of: iris_types::UserId::new("shop").ok(),
+            ..empty.clone()
+        },
         DeviceListPage { identity: 1, last: 3, after: 3, user_key: key, revoked, ..empty },
     ]
 }

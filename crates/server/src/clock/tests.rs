@@ -30,6 +30,7 @@ impl Machine {
             cluster: ClusterId([1; 8]),
             vnodes: VnodeCount::new(1).unwrap(),
             created: Timestamp(CREATED * DAY),
+            first_format: None,
         };
         let clocks = Arc::new(Mutex::new((Timestamp((CREATED + day) * DAY), Monotonic(0))));
         let shared = Arc::clone(&clocks);

@@ -25,19 +25,27 @@ pub(crate) fn watch(
     status: &Arc<Status>,
     threads: &mut Maintenance,
 ) -> Result<()> {
+    let encryption = config.encryption;
     let config = config.storage.clone();
     let store = storage.encrypted().clone();
     let status = Arc::clone(status);
     threads.start("unfinished", move |stop| {
         let mut format = None;
+        let mut held_keys = None;
         while !stop.load(Ordering::SeqCst) {
             // The format only rises. Errors of the engine are reported by its own watch.
             if format != Some(Format::NEWEST)
                 && let Ok(Some(cell)) = Cell::read(&store.engine())
             {
                 format = Some(cell.format);
+                held_keys = crate::node::first_keys::undecided(encryption, &cell);
             }
-            let found = [rotation(&config, store.keys()), replaced_data(), format.and_then(upgrade)];
+            let found = [
+                rotation(&config, store.keys()),
+                replaced_data(),
+                format.and_then(upgrade),
+                held_keys.clone(),
+            ];
             status.post(Subject::Unfinished, found.into_iter().flatten());
             std::thread::park_timeout(Duration::from_millis(FORMAT_READ_MS));
         }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use super::first_keys;
 use anyhow::Result;
 use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
 use iris_edge::EdgeLink;
@@ -10,6 +11,7 @@ use iris_link_tls::QuestionHandler;
 use iris_server_files::random;
 use iris_server_limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
 use iris_types::traces::Tracer;
+use iris_worker::Holding;
 use iris_worker::{StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
@@ -37,6 +39,8 @@ pub(super) fn start_core(
     }
     let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
+    let holding = first_keys::holding(config.encryption, cell.first_format);
+    first_keys::log_held_keys(holding);
     let mut regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
     let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
@@ -54,7 +58,7 @@ pub(super) fn start_core(
             workers: worker.workers,
             cells: config.cells(),
             to_cells: regions.as_ref().map(|regions| Arc::clone(&regions.to_cells)),
-            limits: worker_limits(config, storage, log_tail_bytes_max),
+            limits: worker_limits(config, storage, holding, log_tail_bytes_max),
             engine: storage.engine(),
             block_cache_bytes: worker.block_cache_bytes / count,
             index_cache_bytes: worker.index_cache_bytes / count,
@@ -86,7 +90,12 @@ pub(super) fn start_core(
     Ok(parts)
 }
 
-fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) -> WorkerLimits {
+fn worker_limits(
+    config: &Config,
+    storage: &Storage,
+    holding: Option<Holding>,
+    log_tail_bytes_max: u64,
+) -> WorkerLimits {
     let worker = &config.worker;
     WorkerLimits {
         flush_bytes: worker.flush_bytes,
@@ -101,7 +110,8 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         has_files: config.file_place(config.cells().own()).is_some(),
         has_hooks: config.hooks.enabled,
         file_quota: config.limits.file_quota(),
-        first_keys: config.encryption.holds_first_keys().then_some(super::first_keys::of_held_secret),
+        first_keys: holding.and(Some(first_keys::of_held_secret)),
+        holding: holding.unwrap_or(Holding::DIRECT),
         pacing: storage.pacing(),
         append_stall_ms: storage.local().map(|_| APPEND_STALL_MS),
         group_members_max: config.limits.group_members as usize,

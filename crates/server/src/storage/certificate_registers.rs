@@ -66,6 +66,7 @@ mod tests {
             cluster: ClusterId([1; 8]),
             vnodes: VnodeCount::new(1).unwrap(),
             created: Timestamp(1),
+            first_format: None,
         };
         cell.read_or_store(&engine, false).unwrap();
         let count = || {

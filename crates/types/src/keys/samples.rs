@@ -93,6 +93,7 @@ impl KeyAnswer {
                 lacks_encryption: false,
                 user_key: None,
                 invitation: None,
+                serves_groups_of: None,
                 revoked: Vec::new(),
             }),
             Self::PrekeyCount(PrekeyCount { next: 6, left: 1, signed: Some([8; 8]) }),

@@ -55,6 +55,8 @@ pub struct DeviceListPage {
     pub user_key: Option<Bytes>,
     /// The public invitation key of a user who has no device list.
     pub invitation: Option<Bytes>,
+    /// The bot in whose own groups that key serves although the server holds it. It is the one that manages the user.
+    pub serves_groups_of: Option<UserId>,
     /// The devices that were revoked last, at most [`crate::limits::DEVICE_LIST_DEVICES_MAX`]. Only the user gets them.
     pub revoked: Vec<(DeviceId, RevocationCause)>,
 }

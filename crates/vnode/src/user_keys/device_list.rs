@@ -70,7 +70,7 @@ pub(super) fn read(
     let lacks_encryption =
         last == 0 && !situation.requires_encryption && uses_plain_text(state, situation.now);
     let is_awaited = last == 0 && is_known && !lacks_encryption;
-    let Offer { invitation, events } =
+    let Offer { invitation, serves_groups_of, events } =
         if is_awaited { invitation::offer(state, rows, situation)? } else { Offer::default() };
     let revoked = state.revoked.iter().filter(|_| situation.caller.0 == situation.user);
     let latest = revoked.flat_map(|revoked| revoked.list.iter().rev().take(DEVICE_LIST_DEVICES_MAX));
@@ -84,6 +84,7 @@ pub(super) fn read(
         lacks_encryption,
         user_key,
         invitation,
+        serves_groups_of,
         revoked: latest.map(|revoked| (revoked.name.clone(), revoked.cause)).collect(),
     };
     Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, ..Decision::default() })

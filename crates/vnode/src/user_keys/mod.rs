@@ -19,7 +19,7 @@ use iris_server_limits::KEY_ROWS_ERASED_MAX;
 use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
-pub use invitation::{FirstKeys, InvitationOf};
+pub use invitation::{FirstKeys, Holding, InvitationOf};
 pub use prekeys::remove_device;
 pub use records::repeat;
 pub use rows::{KeyRows, NeededKeyRows, all_keys};

@@ -2,7 +2,7 @@
 //! often they were restored. A process reads it before it starts a worker.
 //!
 //! Layout: format 2, cell 2, generation 2, cluster id 8, number of vnodes 4, created 8, tagged fields: 1, the number of
-//! cells 2 and the id of the region 8, if there are several.
+//! cells 2 and the id of the region 8, if there are several; 2, the first format 2, if that is 3 or later.
 
 use std::fmt;
 
@@ -17,12 +17,16 @@ use crate::calls::members;
 
 const KEY: &str = "cell";
 const CELLS_TAG: u64 = 1;
+const FIRST_FORMAT_TAG: u64 = 2;
 
 /// Contents of the register `cell`, which identify the data in a store: their cluster, generation and number of vnodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// Format in which the data are written. It only rises.
     pub format: Format,
+    /// Format with which the installation has begun, if that is [`Format::HELD_KEY_DEFAULTS`] or later. Defaults that let the
+    /// server read more depend on it, so that no upgrade changes them.
+    pub first_format: Option<Format>,
     /// Number of the cell in its cluster. The first one has 0.
     pub number: u16,
     /// Number of cells in the deployment. It only grows.
@@ -82,8 +86,8 @@ impl Cell {
         engine.registers.read(KEY)?.map(|value| Self::decode(value.bytes)).transpose()
     }
 
-    /// Reads the register `cell`, or creates it with the id `cluster` if it does not exist. If several processes do so
-    /// at once, all of them get the same result.
+    /// Reads the register `cell`, or creates it with the id `cluster` if it does not exist, for data of an earlier
+    /// installation. If several processes do so at once, all of them get the same result.
     ///
     /// # Errors
     /// As [`Self::read`], and [`CellError::OtherVnodeCount`].
@@ -95,8 +99,18 @@ impl Cell {
     ) -> Result<Self, CellError> {
         let format = Format::NEWEST;
         let generation = Generation(0);
-        Self { format, number: 0, cells: 1, region: None, generation, cluster, vnodes, created: now }
-            .read_or_store(engine, true)
+        Self {
+            format,
+            first_format: None,
+            number: 0,
+            cells: 1,
+            region: None,
+            generation,
+            cluster,
+            vnodes,
+            created: now,
+        }
+        .read_or_store(engine, true)
     }
 
     /// Reads the register `cell`, or stores this value if it does not exist. The id of the region has to be the stored one,
@@ -212,6 +226,9 @@ impl Cell {
         if let Some(region) = self.region {
             put_tagged(&mut bytes, CELLS_TAG, &[&self.cells.to_be_bytes()[..], &region.0].concat());
         }
+        if let Some(format) = self.first_format {
+            put_tagged(&mut bytes, FIRST_FORMAT_TAG, &format.0.to_be_bytes());
+        }
         bytes.into()
     }
 
@@ -235,8 +252,10 @@ impl Cell {
             Some(mut field) => (field.u16()?, Some(ClusterId(field.array()?))),
             None => (1, None),
         };
+        let first_format =
+            tagged.take(FIRST_FORMAT_TAG)?.map(|mut field| field.u16()).transpose()?.map(Format);
         tagged.end()?;
-        Ok(Self { format, number, cells, region, generation, cluster, vnodes, created })
+        Ok(Self { format, first_format, number, cells, region, generation, cluster, vnodes, created })
     }
 }
 
@@ -302,6 +321,21 @@ mod tests {
         start(&engine, 256, 7).unwrap();
         let expected = [&[0, 3, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
         assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, expected);
+    }
+
+    #[test]
+    fn first_format_is_that_of_the_first_start_through_upgrades_and_restores() {
+        let new = Cell {
+            first_format: Some(Format::NEWEST),
+            ..start(&MemoryEngine::new().engine(), 4, 1).unwrap()
+        };
+        for first in [new, Cell { format: Format::FIRST, first_format: None, ..new }] {
+            let engine = MemoryEngine::new().engine();
+            first.read_or_store(&engine, true).unwrap();
+            Cell::raise_format(&engine).unwrap();
+            Cell::take_next_generation(&engine, Generation(0)).unwrap();
+            assert_eq!(new.read_or_store(&engine, true).unwrap().first_format, first.first_format);
+        }
     }
 
     #[test]

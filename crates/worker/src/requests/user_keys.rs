@@ -216,7 +216,12 @@ fn decide(
     let invitation_of = cx.config.limits.first_keys.filter(|_| cx.format >= Format::INVITATION_KEYS);
     let wants_first_key = invitation_of.is_some()
         && matches!(request, KeyRequest::ReadDeviceList(read) if read.wants_first_key);
-    let new_secret = wants_first_key.then(|| cx.names.seed());
+    let holding = cx.config.limits.holding;
+    // The writers of a group do not know which members a bot manages, so such a user's key is made at the first read.
+    let serves_groups = invitation_of.is_some()
+        && matches!(request, KeyRequest::ReadDeviceList(_))
+        && holding.groups_of(state).is_some();
+    let new_secret = (wants_first_key || serves_groups).then(|| cx.names.seed());
     if wants_first_key {
         // A first key counts as a key event of the writer, who could store a larger one for any invented name.
         write_refusal =
@@ -231,8 +236,11 @@ fn decide(
         chunk,
         refuses_unknown: cx.config.limits.refuses_unknown_users,
         requires_encryption: cx.config.limits.requires_encryption,
-        first_keys: invitation_of
-            .map(|invitation_of| FirstKeys { invitation_of, new_secret: new_secret.as_ref() }),
+        first_keys: invitation_of.map(|invitation_of| FirstKeys {
+            invitation_of,
+            holding,
+            new_secret: new_secret.as_ref(),
+        }),
         write_refusal,
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
