@@ -17,7 +17,7 @@ const EVERYBODY = 'Everybody';
 const DAY = { timeout: 900_000 };
 const RETENTION_DAYS = 30;
 /** Short notes that ask nothing and are not about keys. */
-const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^The server was restored from a backup\./];
+const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^Your report is on its way$/, /^The server was restored from a backup\./];
 
 const organisation = await Organisation.start();
 // The browser does not know the server's authority, and would refuse the service worker.
@@ -76,6 +76,28 @@ async function remove({ page }, expected) {
   await message(page, expected.text).waitFor({ state: 'detached' });
   await page.waitForSelector('.is-waiting', { state: 'detached' });
   expected.isDeleted = true;
+}
+
+/** Reports a message of Grace in the group of everybody to Alice, blocks Grace, and ends the block again. */
+async function reportAndBlock(device, reported) {
+  const { page } = device;
+  await device.openChat(EVERYBODY);
+  await choose(page, reported.text, 'Report');
+  await page.getByText('go to Alice (alice), as an encrypted message').waitFor();
+  await page.fill('[name=comment]', 'Is this allowed?');
+  await page.getByRole('switch', { name: 'Block Grace' }).check();
+  await device.picture('a report');
+  await device.press('Send the report');
+  await page.locator('.folded').first().waitFor();
+  assert.equal(await message(page, reported.text).count(), 0);
+  await device.openChat('Alice');
+  const report = await page.locator('.message:not(.is-waiting) .bubble-text', { hasText: reported.text }).textContent();
+  assert.match(report, /^Report\. This copy is my word.*Grace \(grace\)\nEverybody\n.*Is this allowed\?$/s);
+  expect(device, welcome, report, 'pre');
+  await device.showList();
+  await device.press('Settings');
+  await device.press('Unblock Grace');
+  await page.getByLabel('Blocked people').waitFor({ state: 'detached' });
 }
 
 /** Opens a person's first device only to write. */
@@ -185,7 +207,7 @@ day('Tuesday: Bob adds a phone, Carol begins a second group, and Frank uses the 
   return user.faults;
 });
 
-day('Wednesday: Erin pastes and drops files, Carol replaces her phone, and Alice deletes as an admin and mentions Frank', async () => {
+day('Wednesday: Erin pastes and drops files, Bob reports and blocks Grace, Carol replaces her phone, and Alice deletes as an admin and mentions Frank', async () => {
   await erin.devices[0].use(async (device) => {
     await device.openChat('Project');
     await giveFile(device.page, 'paste', await pictureFile(device.page, 'plan.png'));
@@ -195,6 +217,7 @@ day('Wednesday: Erin pastes and drops files, Carol replaces her phone, and Alice
     expect(device, project, await device.sendOffered(`My notes. ${CANARY}`), name);
   });
   const advertisement = await dropIn(grace, everybody, 'Buy my old bicycle!');
+  await bob.devices[0].use((device) => reportAndBlock(device, advertisement));
   const [old] = carol.devices;
   await old.use(async () => {
     await old.openChat('Project');

@@ -140,6 +140,7 @@
 
 #![forbid(unsafe_code)]
 
+mod abuse;
 mod api_key;
 mod ask;
 mod ask_encryption;
@@ -175,6 +176,7 @@ mod timeline;
 mod token;
 mod transport;
 
+pub use abuse::{AbuseReport, AdministratorFinder};
 pub use api_key::{ApiKey, ApiKeyError};
 pub use bots::BotFinder;
 pub use client::{Client, ClientBuilder, Closed};

@@ -2,22 +2,16 @@
 
 use iris_admin::audit::Action;
 use iris_admin::management;
-use iris_admin::operator::Operator;
 use iris_oidc::Person;
 use iris_types::UserId;
-use iris_types::placement::Cells;
 use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, Confirmation, ConnectBy, ExternalId, Role, SignOnCall,
-    SignOnStatus,
+    AccountAnswer, AccountCall, Confirmation, ConnectBy, ExternalId, Role, SignOnCall, SignOnStatus,
 };
 
 use crate::audit;
 use crate::problem::Problem;
 use crate::provider::Provider;
-use crate::service::Service;
-
-/// The edge as the writer of the audit log, which cores accept only with a role.
-struct Auditor<'a>(&'a Service);
+use crate::service::{AsAdministrator, Service};
 
 /// Reads a user's connection and role.
 pub(crate) async fn status(service: &Service, user: &UserId) -> Result<SignOnStatus, Problem> {
@@ -106,17 +100,5 @@ async fn audited(
 ) -> Result<(), Problem> {
     let change = async { service.calls.call(user, &AccountCall::SignOn(call)).await.map(drop) };
     let message = "a change by single sign-on";
-    audit::run(&Auditor(service), user, provider.name(), message, action.about(user), change).await
-}
-
-impl Operator for Auditor<'_> {
-    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
-        let call =
-            AccountCall::OnBehalf { role: Role::Administrator, confirmed_after: None, call: Box::new(call) };
-        self.0.calls.ask(user, &call).await
-    }
-
-    fn cells(&self) -> Cells {
-        self.0.cells
-    }
+    audit::run(&AsAdministrator(service), user, provider.name(), message, action.about(user), change).await
 }

@@ -5,9 +5,12 @@ use std::sync::atomic::{AtomicBool, AtomicU64};
 
 use iris_admin::addresses::Addresses;
 use iris_admin::limits::Limits;
+use iris_admin::operator::Operator;
 use iris_admin::settings_reader::SettingsReader;
 use iris_edge::{ApiLimits, SystemClock};
 use iris_types::placement::Cells;
+use iris_types::{Monotonic, UserId};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
 
 use crate::calls::Calls;
 use crate::directory::Unconverted;
@@ -39,8 +42,32 @@ pub(crate) struct Service {
     pub(crate) clock: SystemClock,
     /// Searches wait at this lock while one of them reads these rows.
     pub(crate) unconverted: tokio::sync::Mutex<Unconverted>,
+    /// Requests wait at this lock while one of them searches.
+    pub(crate) administrators: tokio::sync::Mutex<FoundAdministrators>,
     pub(crate) handles: HandleKeys,
     pub(crate) providers: Arc<[Provider]>,
     /// Number of sign-ins that were refused since the last line in the log.
     pub(crate) refused: AtomicU64,
+}
+
+/// The edge with a role, which cores require for the audit log and for the roles of users.
+pub(crate) struct AsAdministrator<'a>(pub(crate) &'a Service);
+
+impl Operator for AsAdministrator<'_> {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        let call =
+            AccountCall::OnBehalf { role: Role::Administrator, confirmed_after: None, call: Box::new(call) };
+        self.0.calls.ask(user, &call).await
+    }
+
+    fn cells(&self) -> Cells {
+        self.0.cells
+    }
+}
+
+/// The administrators whom the last search has found. The directory has no index of roles.
+#[derive(Default)]
+pub(crate) struct FoundAdministrators {
+    pub(crate) users: Vec<UserId>,
+    pub(crate) fresh_until: Monotonic,
 }

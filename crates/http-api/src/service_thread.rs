@@ -80,6 +80,7 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
         overview,
         clock: SystemClock::new(),
         unconverted: Default::default(),
+        administrators: Default::default(),
         handles: Default::default(),
         providers,
         refused: 0.into(),

@@ -4,6 +4,7 @@
 //! returns any response of axum or a [`Problem`]. The transport has refused every request with an `Origin`. A handler reads
 //! headers from its [`Request`], and neither reads nor sets a cookie.
 
+mod administrators;
 mod bots;
 mod description;
 mod extract;
@@ -32,6 +33,7 @@ use crate::service::Service;
 fn routes() -> OpenApiRouter<Arc<Service>> {
     let modules = [
         // One line for each module.
+        administrators::routes(),
         bots::routes(),
         description::routes(),
         hooks::routes(),

@@ -22,3 +22,7 @@ pub const DOUBTFUL_ACCOUNT_MS_MAX: u64 = 1_000;
 pub const DIRECTORY_CONVERSION_RETRY_MS: u64 = 2_000;
 /// Milliseconds after which it looks again at a directory that was empty or has damaged rows.
 pub const DIRECTORY_CONVERSION_PAUSE_MS: u64 = 60_000;
+/// Maximum number of users whose roles an edge reads to find the administrators. Those later in the alphabet get no reports.
+pub const ADMINISTRATOR_SEARCH_USERS_MAX: usize = 20_000;
+/// Time for which an edge uses the result of that search, so that no user can keep it searching.
+pub const ADMINISTRATOR_SEARCH_KEPT_MS: u64 = 60_000;

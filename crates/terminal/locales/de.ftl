@@ -219,6 +219,12 @@ blocked = { $on ->
   }
 blocked-title = Blockierte Personen
 blocked-folded = verborgen: du hast diese Person blockiert
+confirm-report = Enter sendet diese Nachricht und deinen Kommentar an { $names }. Esc sendet nichts.
+report-heading = Meldung. Diese Kopie ist meine Aussage; Iris kann sie nicht bestätigen.
+report-direct = direkter Chat
+report-sent = Deine Meldung ist unterwegs. /block { $user } blockiert die Person.
+report-own = Diese Nachricht ist von dir.
+report-nobody = Niemand sonst verwaltet diesen Server und könnte eine Meldung bekommen.
 nobody-blocked = Du hast niemanden blockiert.
 archived-shown = { $on ->
     [true] Mit den archivierten Chats.
@@ -297,6 +303,7 @@ command-pin = oben anheften
 command-archive = archivieren
 command-archived = archivierte Chats zeigen oder verbergen
 command-block = diese Person blockieren; sie kann es bemerken
+command-report = eine Kopie einer Nachricht an die Verwaltung senden
 command-blocked = die Personen, die du blockiert hast
 command-group = eine Gruppe erstellen und Personen einladen
 command-members = Mitglieder und Beschreibung dieser Gruppe

@@ -210,6 +210,12 @@ blocked = { $on ->
   }
 blocked-title = Blocked people
 blocked-folded = hidden: you blocked the sender
+confirm-report = Enter sends this message and your comment to { $names }. Esc sends nothing.
+report-heading = Report. This copy is my word; Iris cannot confirm it.
+report-direct = direct chat
+report-sent = Your report is on its way. /block { $user } blocks the sender.
+report-own = This message is your own.
+report-nobody = There is no other administrator who could get a report.
 nobody-blocked = You have blocked nobody.
 archived-shown = { $on ->
     [true] With what is put away.
@@ -288,6 +294,7 @@ command-pin = keep it on top
 command-archive = put it away
 command-archived = show what is put away, or hide it again
 command-block = take no more messages or invitations of this person, who can notice that
+command-report = send a copy of a message to the administrators
 command-blocked = the people whom you have blocked
 command-group = make a group and invite people
 command-members = who is in this group, and what it is about

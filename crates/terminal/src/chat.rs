@@ -31,6 +31,8 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
         let has_person =
             !matches!(settings.mode, Mode::Json | Mode::Literal) && std::io::stdin().is_terminal();
         let bots = Bots::new(BotFinder::new(&options)?, &options.user);
+        #[cfg(feature = "tui")]
+        let administrators = iris_client::AdministratorFinder::new(&options)?;
         let mut builder = Client::builder(options);
         if settings.strict {
             builder = builder.strict(true);
@@ -47,7 +49,9 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
         let settings = &Settings { plain, ..settings.clone() };
         match settings.mode {
             #[cfg(feature = "tui")]
-            Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events, bots).await,
+            Mode::FullScreen => {
+                crate::tui::run(settings, &state_dir, client, events, bots, administrators).await
+            }
             Mode::Lines => lines::run(settings, client, events, bots).await,
             Mode::Literal => lines::send_texts(settings, client, events, texts).await,
             Mode::Json => json::run(settings, client, events).await,

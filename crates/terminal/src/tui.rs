@@ -65,6 +65,7 @@ pub(crate) async fn run(
     client: Client,
     events: Events,
     bots: Bots,
+    administrators: iris_client::AdministratorFinder,
 ) -> Result<Ended> {
     choose_language(|name| std::env::var(name).ok());
     let mut terminal = ratatui::try_init()?;
@@ -77,8 +78,15 @@ pub(crate) async fn run(
     app.encryption.news = crate::encryption::kept_plain(client.encryption_mode());
     app.set_losses(&client.core_losses().await?);
     client.ask_timeline(TimelineQuery::Chats).await?;
-    let mut screen =
-        Screen { app, client, events, bots, forwarding: Forwarding::new(state_dir), rendered_at: None };
+    let mut screen = Screen {
+        app,
+        client,
+        events,
+        bots,
+        administrators,
+        forwarding: Forwarding::new(state_dir),
+        rendered_at: None,
+    };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
     let closed = crate::ending::close(client, events, |report| check_failure(&report));
@@ -119,6 +127,7 @@ struct Screen {
     client: Client,
     events: Events,
     bots: Bots,
+    administrators: iris_client::AdministratorFinder,
     forwarding: Forwarding,
     rendered_at: Option<Instant>,
 }
@@ -256,6 +265,11 @@ impl Screen {
                         Some(number) => self.app.sent(number, message),
                         None => self.app.not_sent(message),
                     }
+                }
+                // No key is handled meanwhile, so the question appears where the user has asked for it.
+                Effect::FindAdministrators { key, reported, comment } => {
+                    let found = self.administrators.find(&reported).await;
+                    self.app.administrators_found(key, &comment, found.map_err(|error| error.to_string()));
                 }
                 Effect::SetStrict(is_on) => {
                     let asked = self.client.set_strict(is_on).await;

@@ -40,6 +40,10 @@ pub use timeline::*;
 pub const NAME_BYTES_MAX: usize = 64;
 /// Maximum size in bytes of a message body. With all headers, such a body still fits one frame of 65,535 bytes.
 pub const BODY_BYTES_MAX: usize = 32_768;
+/// Maximum number of administrators who get one report.
+pub const REPORT_RECIPIENTS_MAX: usize = 8;
+/// Maximum number of characters that a report quotes of a message, and that its comment has.
+pub const REPORT_TEXT_CHARS_MAX: usize = 2_000;
 /// Milliseconds for which the server recognises a repeated message id and gives the first answer again (7 days).
 /// Messages with older ids are refused.
 pub const DEDUP_WINDOW_MS: u64 = 7 * 24 * 3_600_000;

@@ -25,6 +25,7 @@ import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer, pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
 import { search } from './search.js';
+import { administrators } from './reports.js';
 import { Sends, type Sending } from './sends.js';
 import type { Database, Storage } from './storage.js';
 import { Tab } from './tabs.js';
@@ -86,6 +87,7 @@ export class Iris {
   readonly #closed = new AbortController();
   readonly #leave: () => void;
   readonly #storage: Storage;
+  readonly #administrators: (leftOut: string[]) => Promise<string[]>;
 
   private constructor(
     readonly user: string,
@@ -111,7 +113,9 @@ export class Iris {
     this.#history = new History(this.#commands, database, () => this.state.status === 'stopped');
     this.#storage = storage;
     const { locks } = storage;
-    const remote = new Remote(options.url, options.fetch ?? ((url, request) => fetch(url, request)));
+    const send = options.fetch ?? ((url: string, request: RequestInit) => fetch(url, request));
+    const remote = new Remote(options.url, send);
+    this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
     this.#tab = new Tab({
       ...options,
       isBackground: options.background === true,
@@ -228,6 +232,14 @@ export class Iris {
    */
   async answer(message: Answered, text: string, part = 0): Promise<Sending> {
     return this.#sends.answer(message, text, part);
+  }
+
+  /**
+   * Returns up to eight administrators for a report about `reported`, without that user and the own one. This is the server's word,
+   * so show it before you send `reportText` to each. In a browser, only pages of the server's own origin get an answer.
+   */
+  async reportRecipients(reported: string): Promise<string[]> {
+    return this.#administrators([this.user, reported]);
   }
 
   /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */

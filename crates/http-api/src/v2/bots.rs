@@ -119,7 +119,7 @@ async fn find_bots(
 }
 
 /// Checks the token of a request. Returns `false` if the server has no bots, because its upgrade is not finished.
-async fn check_token(service: &Service, request: &Request) -> Result<bool, Problem> {
+pub(super) async fn check_token(service: &Service, request: &Request) -> Result<bool, Problem> {
     let now = service.clock.now();
     let token = request.bearer().ok_or(NO_TOKEN)?;
     let (user, device, token) =

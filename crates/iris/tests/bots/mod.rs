@@ -1,6 +1,7 @@
 //! Bots, API keys and the server API with the real binary: `docs/build/server-api.md`.
 #![allow(clippy::unwrap_used)]
 
+mod administrators;
 mod clients;
 mod console;
 mod first_keys;

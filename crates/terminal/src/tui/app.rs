@@ -11,6 +11,7 @@ mod losses;
 mod messages;
 mod names;
 mod presence;
+mod reports;
 mod sending;
 mod timeline;
 mod transfers;
@@ -71,6 +72,8 @@ pub(super) struct App {
     pub(super) encryption: EncryptionState,
     pub(super) presence: BTreeMap<UserId, PresenceState>,
     pub(super) bots: BTreeSet<UserId>,
+    /// The key of the item that the user is about to report, and the recipients that were shown.
+    report_recipients: Option<(String, Vec<UserId>)>,
     /// `true` while the terminal window is active. Only then do displayed messages count as read.
     has_focus: bool,
     purposes: BTreeMap<QueryNumber, Purpose>,
@@ -162,6 +165,7 @@ impl App {
             encryption: EncryptionState::default(),
             presence: BTreeMap::new(),
             bots: BTreeSet::new(),
+            report_recipients: None,
             has_focus: true,
             purposes: BTreeMap::new(),
             sends: BTreeMap::new(),

@@ -50,6 +50,12 @@ pub(super) enum Effect {
     SetStrict(bool),
     /// Start a query about the webhooks of a group. The caller passes the answer to [`super::app::App::hooks_listed`].
     Hooks(ConversationId, iris_client_json::HookCommand),
+    /// Ask who takes a report about the item with `key`, for [`super::app::App::administrators_found`].
+    FindAdministrators {
+        key: String,
+        reported: iris_client::UserId,
+        comment: String,
+    },
     Quit,
 }
 

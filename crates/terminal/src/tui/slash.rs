@@ -12,7 +12,7 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 48] = [
+const COMMANDS: [(&str, &str); 49] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -41,6 +41,7 @@ const COMMANDS: [(&str, &str); 48] = [
     ("block", "[USER]"),
     ("unblock", "[USER]"),
     ("blocked", ""),
+    ("report", "[COMMENT]"),
     ("group", "TITLE: USER USER ..."),
     ("members", ""),
     ("invite", "USER"),
@@ -84,6 +85,8 @@ pub(super) enum MessageCommand {
     React(String),
     Edit,
     Delete,
+    /// Sends a copy with this comment to the administrators.
+    Report(String),
     /// Sends a copy to the conversation with this name.
     Forward(String),
     /// Saves the file under this path. An empty one stands for the current folder.
@@ -171,6 +174,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "react" => Ok(SlashCommand::Message(MessageCommand::React(rest.to_owned()))),
         "edit" => Ok(SlashCommand::Message(MessageCommand::Edit)),
         "delete" => Ok(SlashCommand::Message(MessageCommand::Delete)),
+        "report" => Ok(SlashCommand::Message(MessageCommand::Report(rest.to_owned()))),
         "forward" => Ok(SlashCommand::Message(MessageCommand::Forward(rest.to_owned()))),
         "save" => Ok(SlashCommand::Message(MessageCommand::Save(split_path(rest).0))),
         "receipts" => Ok(SlashCommand::Message(MessageCommand::Receipts)),

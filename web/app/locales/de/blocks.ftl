@@ -7,3 +7,12 @@ blocks-left-out = { $count ->
     [one] Eine Person nimmt deine Nachrichten nicht an und fehlt deshalb.
    *[other] { $count } Personen nehmen deine Nachrichten nicht an und fehlen deshalb.
   }
+report-menu = Melden
+report-title = Diese Nachricht melden
+report-goes-to = Diese Kopie und dein Kommentar gehen als verschlüsselte Nachricht von dir an { $names }. Der übrige Chat und Dateien gehen nicht mit. Wer die Nachricht geschrieben hat, erfährt nichts davon.
+report-nobody = Niemand sonst verwaltet diesen Server und könnte eine Meldung bekommen.
+report-comment = Kommentar, wenn du magst
+report-send = Meldung senden
+report-sent = Deine Meldung ist unterwegs
+report-heading = Meldung. Diese Kopie ist meine Aussage; Iris kann sie nicht bestätigen.
+report-direct = direkter Chat

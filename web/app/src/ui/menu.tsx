@@ -19,12 +19,13 @@ import { Confirm } from './forms.js';
 import { Forward } from './forward.js';
 import { Icon } from './icons.js';
 import { MessageInfo } from './message-info.js';
+import { Report } from './report.js';
 
 /** Pixels that the menu keeps from the edges of the window. */
 const MARGIN = 8;
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
-type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete' | 'block';
+type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete' | 'block' | 'report';
 
 /** The message whose menu is open, the point at which it was asked for, and its first view. */
 export interface MenuRequest {
@@ -67,6 +68,7 @@ export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
   if (view === 'forward') return <Forward app={app} from={chat} item={item} close={close} />;
   if (view === 'info') return <MessageInfo app={app} chat={chat} item={item} close={close} />;
   if (view === 'block') return <ConfirmBlock app={app} user={item.from} close={close} />;
+  if (view === 'report') return <Report app={app} chat={chat} item={item} close={close} />;
   if (view === 'delete') {
     const text = item.from === app.user ? t('delete-own') : t('delete-as-admin', { name: displayName(item.from) });
     const work = (): Promise<void> => app.iris.delete(chat.with, item).then(() => announce(t('message-deleted-by-you')));
@@ -117,6 +119,7 @@ function entriesOf(app: App, chat: Chat, item: MessageItem): Entry[] {
     { icon: 'forward', label: t('menu-forward'), leadsTo: 'forward' },
     (hasReaders || item.reactions.length > 0) && { icon: 'info', label: hasReaders ? t('menu-readers') : t('menu-reactions'), leadsTo: 'info' },
     chat.isGroup && item.from !== app.user && !isBlocked(item.from) && { icon: 'block', label: t('panels-block', { name: displayName(item.from) }), leadsTo: 'block' },
+    app.keys.isOn && item.from !== app.user && { icon: 'alert', label: t('report-menu'), leadsTo: 'report' },
     canDelete(app, chat, item) && { icon: 'trash', label: t('menu-delete'), leadsTo: 'delete' },
   ];
   return entries.filter((entry) => entry !== false);

@@ -78,7 +78,7 @@ impl App {
     }
 
     /// Puts the beginning of a command about the selected message into the input line.
-    fn begin_command(&mut self, command: &str, hint: String) {
+    pub(super) fn begin_command(&mut self, command: &str, hint: String) {
         self.set_draft_aside(command.to_owned());
         self.focus = Focus::Compose;
         self.show_notice(hint);
@@ -93,6 +93,7 @@ impl App {
         let mut items = self.view.items().iter();
         match command {
             MessageCommand::Edit | MessageCommand::Delete | MessageCommand::Receipts => self.last_own(),
+            MessageCommand::Report(_) => items.rfind(|item| item.from != self.me && item.message().is_some()),
             MessageCommand::Save(_) => {
                 items.rfind(|item| item.message().is_some_and(|message| message.file.is_some()))
             }
@@ -127,6 +128,7 @@ impl App {
                 self.begin_command("/delete", t!("confirm-deletion"));
             }
             MessageCommand::Delete => _ = self.send_to_open(Draft::deletion(message), None),
+            MessageCommand::Report(comment) => self.report(item, content, &comment, selected.is_some()),
             MessageCommand::Forward(name) => self.forward(content, &name),
             MessageCommand::Save(path) => {
                 match (content.file.clone(), self.thread().map(|thread| thread.target.clone())) {

@@ -323,3 +323,24 @@ fn blocked_member_is_listed_and_folded_and_neither_rings_nor_mentions() {
     screen.line("/blocked");
     assert_eq!(screen.app.panel.as_ref().map(|panel| &panel.lines[..]), Some(&["xena".to_owned()][..]));
 }
+
+#[test]
+fn report_is_sent_only_after_its_recipients_were_shown() {
+    let mut screen = TestScreen::with_list(120, 24, list());
+    let (group, _) = tea();
+    screen.app.open_target(Target::Group(group));
+    screen
+        .history(&group.into(), vec![entry(9, "xena", 1, text("rude")), entry(10, "alice", 0, text("stop"))]);
+    screen.line("/report again");
+    let Some(Effect::FindAdministrators { key, reported, comment }) = screen.done.last().cloned() else {
+        panic!("not asked")
+    };
+    assert_eq!(reported, user("xena"));
+    screen.app.administrators_found(key, &comment, Ok(vec![user("dora"), user("emil")]));
+    assert!(screen.shows("to dora, emil") && screen.sends.is_empty());
+    screen.line("");
+    let [(_, first, body), (_, second, _)] = &screen.sends[..] else { panic!("not two reports") };
+    let report = String::from_utf8_lossy(body.bytes());
+    assert_eq!([first, second], [&Target::User(user("dora")), &Target::User(user("emil"))]);
+    assert!(report.contains("```\nxena\n") && report.contains("rude\n```\nagain"), "{report}");
+}

@@ -129,5 +129,5 @@ fn blocked_author_in_another_cell_takes_a_message_back_behind_a_cut() {
     regions.heal();
     regions.pass(10_000);
     assert_eq!(regions.texts(&anna), [STUB, "<state>", STUB]);
-    assert_eq!(regions.texts(&bert), [STUB, STUB]);
+    assert_eq!(regions.texts(&bert), [STUB, "<sent 1>", STUB, "<sent 2>"]);
 }
