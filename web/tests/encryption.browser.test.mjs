@@ -220,7 +220,7 @@ test('a message says why it waits: a client that does not encrypt, or a changed 
   await lea.waitForSelector('text=This browser is not approved any more');
   await assertAccessible(lea, 'removed');
   await openChat(again, 'kim');
-  await again.waitForSelector('text=Your new keys do not open the earlier messages');
+  await waitForText(again, 'This device cannot open this message.');
   await write(again, 'with new keys');
   await kim.waitForSelector('.about-keys:has-text("lea’s keys have changed")');
   await say(kim, 'is that you?');

@@ -126,7 +126,7 @@ fn loss_marks_an_edit_that_came_before_its_target_or_lies_behind_the_page() {
         ALICE,
         EncryptionQuery::RemoveDevice { device: DeviceId::new("laptop").unwrap(), is_lost: true },
     );
-    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    // Nobody writes, so Bob learns of the loss only by its announcement.
     for at in [BOB, tablet] {
         let mut first_page = || {
             world.calm();

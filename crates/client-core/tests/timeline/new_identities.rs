@@ -222,7 +222,9 @@ fn agreement_gives_back_only_what_the_user_had() {
         header.admissions(&bytes[header.admissions_range()]).unwrap().users[&user("bob")].since
     };
     let former = since(&mut world);
+    world.turn_off(ALICE);
     let new = start_over(&mut world, BOB);
+    world.restart(ALICE);
     // The person has not been shown these keys yet.
     assert_eq!(failure(&mut world, ALICE, agree(&with, "bob")), EncryptionFailure::SafetyNumberChanged);
     world.carry_out(ALICE, agree(&with, "bob"));

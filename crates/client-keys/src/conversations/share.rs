@@ -4,7 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{CollectTree, DeviceList, EpochHeader, KeysRequested, KeysShared, ListMark, Member, RootKey};
+use iris_e2ee::{
+    CollectTree, DeviceList, EpochHeader, KeysRequested, KeysShared, ListChange, ListMark, Member, RootKey,
+};
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KEY_EVENT_NOTIFIED_MAX, OPEN_KEY_REQUESTS_MAX};
 use iris_types::planted::{Bug, is_planted};
@@ -233,8 +235,10 @@ impl Conversation {
         };
         let stated =
             admission.list.into_iter().chain(self.record.announced).filter(|mark| mark.names(own.list));
+        let stated = stated.map(|mark| mark.entry).max();
+        let is_urgent = stated.map_or(admission.list.is_some(), |entry| has_loss_after(own.list, entry));
         let announces = admission.since.is_some()
-            && stated.map(|mark| mark.entry).max().is_none_or(|entry| {
+            && stated.is_none_or(|entry| {
                 own.list.has_withdrawn_after(entry)
                     || own.list.user_key_entry() > Some(entry)
                     || self.must_announce && own.list.has_added_after(entry)
@@ -250,21 +254,29 @@ impl Conversation {
         let (kind, list) = (KeyEventKind::KEYS_REQUESTED, ListMark::of(own.list));
         let request = KeysRequested { list, wants_welcome: self.group.is_none(), wanted, helpers };
         let bytes = request.sign(self.next_slot(kind, w.me), own.key);
-        Err(self.put(w, OwnKeyEvent::new(kind, bytes.into(), request.helpers)))
+        let mut notified = request.helpers;
+        if is_urgent {
+            // A new identity or a lost device changes what the others see, so they do not wait for the next message.
+            let others =
+                Vec::from_iter(self.other_members(w).filter(|user| !notified.contains(user)).cloned());
+            notified.extend(others);
+            notified.truncate(KEY_EVENT_NOTIFIED_MAX);
+        }
+        Err(self.put(w, OwnKeyEvent::new(kind, bytes.into(), notified)))
+    }
+
+    /// Returns the other members who have keys.
+    fn other_members<'a>(&'a self, w: &'a Work<'_>) -> impl Iterator<Item = &'a UserId> {
+        let admitted = self.admissions.iter().flat_map(|admissions| &admissions.users);
+        let members = admitted.filter(|(_, admission)| admission.since.is_some() && admission.list.is_some());
+        members.map(|(user, _)| user).filter(|user| *user != w.me && !self.record.departed.contains(*user))
     }
 
     /// Returns the users who are asked: this device's own, the authors of the messages, and if those have not helped or the
     /// device has to write, others in turn.
     fn helpers(&self, w: &Work<'_>, authors: BTreeSet<UserId>) -> Vec<UserId> {
-        let admitted = self.admissions.iter().flat_map(|admissions| &admissions.users);
-        let members = admitted.filter(|(user, admission)| {
-            admission.since.is_some()
-                && admission.list.is_some()
-                && *user != w.me
-                && !self.record.departed.contains(*user)
-        });
         let (mut helpers, mut others): (Vec<_>, Vec<_>) =
-            members.map(|(user, _)| user.clone()).partition(|user| authors.contains(user));
+            self.other_members(w).cloned().partition(|user| authors.contains(user));
         let repeats = self.record.repeats as usize;
         let lacks_author = authors.iter().any(|author| author != w.me && !helpers.contains(author));
         if repeats > 0 || lacks_author || self.has_sends {
@@ -274,4 +286,12 @@ impl Conversation {
         }
         [w.me.clone()].into_iter().chain(helpers).take(KEY_EVENT_NOTIFIED_MAX).collect()
     }
+}
+
+/// Returns `true` if a device was removed as lost after the entry `number` of its list.
+fn has_loss_after(list: &DeviceList, number: u32) -> bool {
+    let is_loss =
+        |change| matches!(change, ListChange::Remove { is_lost: true, .. } | ListChange::RemoveLost { .. });
+    list.has_withdrawn_after(number)
+        && list.changes().skip(number as usize).any(|(change, _)| is_loss(change))
 }
