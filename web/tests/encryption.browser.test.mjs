@@ -250,7 +250,7 @@ test('one click gives the earlier messages back to somebody who has started over
   const address = vic.url();
   await vic.goto('about:blank');
 
-  await uma.waitForSelector('.about-keys:has-text("Make sure that it really is vic")');
+  await uma.waitForSelector('.about-keys:has-text("make sure that it really is vic")');
   await assertAccessible(uma, 'offer of the earlier messages');
   await uma.click('button:text-is("Give vic the earlier messages")');
   await uma.waitForSelector('.about-keys:has-text("You have given vic the earlier messages")');
@@ -259,6 +259,7 @@ test('one click gives the earlier messages back to somebody who has started over
   await uma.close();
 
   await vic.goto(address);
+  await vic.tap('.chat-row:has-text("there you are")');
   await waitForText(vic, 'the code of the door');
   await waitForText(vic, 'I will not forget it');
   await vic.waitForSelector('.about-keys:has-text("uma has given you the earlier messages")');

@@ -1,5 +1,5 @@
 # Die früheren Nachrichten von jemandem, der neu angefangen hat.
-past-make-sure = Vergewissere dich, dass es wirklich { $name } ist, bevor du die früheren Nachrichten freigibst.
+past-make-sure = Falls { $name } um die früheren Nachrichten bittet, vergewissere dich zuerst, dass es wirklich { $name } ist.
 past-added = { $name } hat { $names } hinzugefügt. { $count ->
     [one] Diese Person bekommt
    *[other] Diese Personen bekommen

@@ -1,5 +1,5 @@
 # The earlier messages of somebody who has started over.
-past-make-sure = Make sure that it really is { $name } before you give them the earlier messages.
+past-make-sure = If { $name } asks for the earlier messages, first make sure that it really is { $name }.
 past-added = { $name } has added { $names }, who { $count ->
     [one] gets
    *[other] get
