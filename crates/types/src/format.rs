@@ -53,6 +53,8 @@ impl Format {
     pub const FLOORS: Self = Self(3);
     /// The register `cell` tells that its installation has begun with this format, and may hold first keys by default.
     pub const HELD_KEY_DEFAULTS: Self = Self(3);
+    /// A user's keys have the time of the last identity reset, before which the user gives no receipts.
+    pub const RESET_TIMES: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -82,6 +82,15 @@ pub enum LastMessage {
     },
 }
 
+impl LastMessage {
+    #[must_use]
+    pub const fn sent_at(&self) -> Timestamp {
+        match self {
+            Self::Preview(Preview { sent_at, .. }) | Self::Reference { sent_at } => *sent_at,
+        }
+    }
+}
+
 /// Returns the preview of a message for a conversation list. It has no text if the message is removed or will expire,
 /// because the list's row does not know when.
 pub(crate) fn list_preview(from: UserId, sent_at: Timestamp, body: &Body) -> Preview {

@@ -9,6 +9,7 @@ mod device_list;
 mod invitation;
 mod key_backup;
 mod prekeys;
+mod receipts;
 mod records;
 mod rows;
 mod shared_values;
@@ -21,6 +22,7 @@ use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
 pub use invitation::{FirstKeys, Holding, InvitationOf};
 pub use prekeys::remove_device;
+pub use receipts::skip_receipts;
 pub use records::repeat;
 pub use rows::{KeyRows, NeededKeyRows, all_keys};
 pub use state::UserKeys;

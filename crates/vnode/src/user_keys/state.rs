@@ -2,18 +2,20 @@
 //!
 //! Layout of the row: position of the current identity's first entry; last position; number of devices, each: name,
 //! generation 2, number of the first one-time prekey that is left, next number, signed prekey (0 if there is none,
-//! otherwise 1 and 8 bytes of its hash).
+//! otherwise 1 and 8 bytes of its hash). Tagged field 1: date of the last identity reset.
 
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
-use iris_types::{DeviceId, Monotonic, UserId};
+use iris_types::{DeviceId, Monotonic, Timestamp, UserId};
 
 use crate::ChunkNumber;
-use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::codec::{Malformed, Reader, put_date, put_name, put_tagged, put_varint};
 use crate::events::Event;
 use crate::token_bucket::{Rate, TokenBucket};
+
+const RESET_AT_TAG: u64 = 1;
 
 /// Rate at which a user may store keys. A token is a KiB.
 pub(super) const WRITES: Rate = Rate { per_minute: KEY_WRITES_KIB_PER_MINUTE, burst: KEY_WRITES_BURST_KIB };
@@ -25,6 +27,8 @@ pub struct UserKeys {
     pub(super) identity: u32,
     /// Position of the last entry of the device list, 0 if there is none.
     pub(super) last: u32,
+    /// Time at which the current identity has replaced another one. 0 if it has not, or if an earlier format has stored that.
+    pub(crate) reset_at: Timestamp,
     /// Devices that have stored prekeys, in the order in which they began. One that was removed but not revoked may log in
     /// again and repeat a request, so it keeps its counter.
     pub(super) devices: Vec<DevicePrekeys>,
@@ -105,6 +109,11 @@ impl UserKeys {
             bytes.put_u8(prekeys.signed.is_some().into());
             bytes.extend(prekeys.signed.iter().flatten());
         }
+        if self.reset_at != Timestamp(0) {
+            let mut field = Vec::new();
+            put_date(&mut field, self.reset_at);
+            put_tagged(&mut bytes, RESET_AT_TAG, &field);
+        }
         Bytes::from(bytes)
     }
 
@@ -122,7 +131,6 @@ impl UserKeys {
             let signed = reader.flag()?.then(|| reader.array()).transpose()?;
             devices.push(DevicePrekeys { device, generation, one_time, signed });
         }
-        reader.end()?;
         let is_valid = |prekeys: &DevicePrekeys| {
             let left = prekeys.one_time.end.checked_sub(prekeys.one_time.start);
             left.is_some_and(|left| u16::try_from(left).is_ok())
@@ -130,8 +138,15 @@ impl UserKeys {
         if identity > last || !devices.iter().all(is_valid) {
             return Err(reader.malformed());
         }
+        let mut tagged = reader.tagged();
+        let mut reset_at = Timestamp(0);
+        if let Some(mut field) = tagged.take(RESET_AT_TAG)? {
+            reset_at = field.date()?;
+            field.end()?;
+        }
+        tagged.end()?;
         devices.shrink_to_fit();
-        Ok(Self { identity, last, devices, ..Self::default() })
+        Ok(Self { identity, last, reset_at, devices, ..Self::default() })
     }
 
     /// Returns the approximate memory that the state takes, in bytes.

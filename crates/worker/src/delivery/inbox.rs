@@ -206,6 +206,7 @@ fn list_direct_message(
     let update = ListUpdate {
         conversation: message.conversation,
         seq: message.seq,
+        sent_at: message.sent_at,
         standing: MembershipStatus::Member,
         is_joining: false,
         is_own,
@@ -252,7 +253,7 @@ pub(crate) fn append_group_entries(
         entries.push(GroupEntry { offset, recipient });
     }
     cx.statistics.inbox_entries += entries.len() as u64;
-    let StoredMessage { conversation, seq, .. } = message;
+    let StoredMessage { conversation, seq, sent_at, .. } = message;
     let is_quiet = message.body.attributes().quiet;
     let updates: Vec<(UserRef, ListUpdate)> = delivered
         .iter()
@@ -261,7 +262,7 @@ pub(crate) fn append_group_entries(
             let GroupEntry { recipient, .. } = entry;
             let is_own = recipient.user == message.from;
             let (standing, is_joining) = (recipient.standing, recipient.is_joining);
-            (one.slot, ListUpdate { conversation, seq, standing, is_joining, is_own, is_quiet })
+            (one.slot, ListUpdate { conversation, seq, sent_at, standing, is_joining, is_own, is_quiet })
         })
         .collect();
     let positions = delivered.iter().map(|one| CommittedPosition::Entry(one.slot, one.entry.offset()));

@@ -4,7 +4,7 @@
 use iris_server_limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_tables::{Limit, Table, TableError};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ConversationId, ErrorCode, Flags, MembershipStatus, Seq};
+use iris_types::{ConversationId, ErrorCode, Flags, MembershipStatus, Seq, Timestamp};
 use iris_vnode::events::BorrowedUserConversation;
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, UserConversation, rows};
@@ -37,6 +37,7 @@ const ITEM: Limit = Limit { rows: 2, bytes: usize::MAX };
 pub(crate) struct ListUpdate {
     pub(crate) conversation: ConversationId,
     pub(crate) seq: Seq,
+    pub(crate) sent_at: Timestamp,
     pub(crate) standing: MembershipStatus,
     pub(crate) is_joining: bool,
     pub(crate) is_own: bool,
@@ -275,8 +276,8 @@ pub(crate) fn update_conversation_list(
     message: ListUpdate,
     chunk: ChunkNumber,
 ) -> bool {
-    let ListUpdate { conversation, seq, standing, is_joining, is_own, is_quiet } = message;
-    let listed = CachedListRow { last: seq, standing };
+    let ListUpdate { conversation, seq, sent_at, standing, is_joining, is_own, is_quiet } = message;
+    let listed = CachedListRow { last: seq, sent_at, standing };
     let committed = cx.log.committed;
     let Some(user) = vnodes.users.get_mut(slot) else {
         cx.defect(NO_USER);
@@ -341,8 +342,11 @@ impl Vnodes {
     ) -> Result<(), ErrorCode> {
         let (listed, state) = rows::read_list_item(found).map_err(|_| ErrorCode::DataCorrupt)?;
         let state = state.unwrap_or_default();
-        let stored =
-            listed.map(|listed| CachedListRow { last: state.newest(listed.last), standing: listed.standing });
+        let stored = listed.map(|listed| CachedListRow {
+            last: state.newest(listed.last),
+            sent_at: listed.message.sent_at(),
+            standing: listed.standing,
+        });
         if let Some(user) = self.users.get_mut(slot) {
             // Changes that are newer than the rows that were read.
             let update =

@@ -108,11 +108,12 @@ pub(crate) struct CachedUserConversation {
     pub(crate) last_change: ChunkNumber,
 }
 
-/// The cached part of a row of a conversation list: the seq of the conversation's last message, and the user's
-/// membership status.
+/// The cached part of a row of a conversation list: the seq and time of the conversation's last message, and the
+/// user's membership status.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CachedListRow {
     pub(crate) last: Seq,
+    pub(crate) sent_at: Timestamp,
     pub(crate) standing: MembershipStatus,
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use iris_server_limits::REJOIN_USERS_MAX;
 use iris_types::{CellId, ConversationId, ConversationTitle, UserId};
 use iris_vnode::UserConversation;
-use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind};
+use iris_vnode::rows::{self, ConversationListRow, ListRowKind};
 use iris_vnode::seen::{self, Seen};
 
 use super::others::Others;
@@ -71,10 +71,7 @@ impl ListReader {
 
 /// Returns what a row in the list of `user` shows of a conversation.
 fn seen_in(user: &UserId, conversation: ConversationId, row: ConversationListRow) -> Vec<Seen> {
-    let sent_at = match &row.message {
-        LastMessage::Preview(preview) => preview.sent_at,
-        LastMessage::Reference { sent_at } => *sent_at,
-    };
+    let sent_at = row.message.sent_at();
     let names = row.with.user().map(|other| [user.min(other).clone(), user.max(other).clone()]);
     let mut subjects = vec![seen::Subject::Message { names, passed_on_to: Some(user.clone()) }];
     if let ConversationTitle::Group(title) = row.with {

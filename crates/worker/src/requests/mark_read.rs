@@ -1,10 +1,10 @@
 //! Moves a user's read marker in a conversation. The user's own devices always learn it, the other members only if
-//! the user shares read receipts.
+//! the user shares read receipts, and the conversation has a message from the time of the user's identity.
 
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, MarkRead};
-use iris_types::{ErrorCode, ReceiptMarkers, Refusal, Seq};
+use iris_types::{ConversationId, ErrorCode, ReceiptMarkers, Refusal, Seq};
 use iris_vnode::ChunkNumber;
 
 use crate::admission::overload::{BUSY_RETRY_MS, change_refusal};
@@ -88,6 +88,8 @@ pub(crate) fn apply_read_markers(
         });
         if has_changed {
             deliver_conversation_state(vnodes, cx, slot, conversation, chunk);
+        }
+        if has_changed && !is_before_identity(vnodes, slot, conversation) {
             // Without read receipts, the marker still proves that the messages were delivered.
             let read = if shows { up_to } else { Seq::ZERO };
             let mark = marks.entry(conversation).or_insert((target, ReceiptMarkers::default()));
@@ -98,4 +100,12 @@ pub(crate) fn apply_read_markers(
             answer_caller(cx, &caller, Answer::Done, seen.unwrap_or(chunk));
         }
     }
+}
+
+/// Returns `true` if all messages of a conversation are from before the user's identity, which may be unable to open them.
+fn is_before_identity(vnodes: &Vnodes, slot: UserRef, conversation: ConversationId) -> bool {
+    vnodes.users.get(slot).is_some_and(|user| {
+        let listed = user.conversations.get(&conversation).and_then(|known| known.listed);
+        user.state.as_ref().zip(listed).is_some_and(|(state, listed)| state.has_reset_since(listed.sent_at))
+    })
 }

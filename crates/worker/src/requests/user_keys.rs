@@ -244,7 +244,15 @@ fn decide(
         write_refusal,
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
-        Ok(decision) => Ok(decision),
+        Ok(mut decision) => {
+            let is_reset =
+                matches!(request, KeyRequest::AppendDeviceList(it) if it.begins_identity && it.after > 0);
+            // A repeated request has no events.
+            if is_reset && !decision.events.is_empty() && cx.format >= Format::RESET_TIMES {
+                decision.events.extend(user_keys::skip_receipts(state, user, cx.clocks.now, chunk));
+            }
+            Ok(decision)
+        }
         Err(Undecided::Refused(refusal)) => Err(refusal),
         Err(Undecided::Needs(needed)) => return Some(needed),
     };

@@ -3,10 +3,12 @@
 use iris_server_limits::{
     ACKNOWLEDGE_INTERVAL_MS_MAX, ACKNOWLEDGE_INTERVAL_MS_MIN, RECENT_ENTRIES_PER_USER_MAX,
 };
+use iris_types::keys::{AppendDeviceList, KeyRequest};
 use iris_types::request::{Answer, MarkRead, Request};
 use iris_types::{InboxItem, Policy, Seq, Target};
 use iris_worker::{Input, WorkerLimits};
 
+use crate::user_keys::append;
 use crate::world::{World, session, user};
 
 fn world(workers: u16) -> World {
@@ -95,6 +97,34 @@ fn receipts_become_less_frequent_while_messages_continue() {
         world.pass(ACKNOWLEDGE_INTERVAL_MS_MIN);
         assert_eq!(world.answer(asked), Some(Answer::Done));
         assert_eq!(delivered(&mut world), [offset]);
+    }
+}
+
+#[test]
+fn new_identity_gives_no_receipt_for_earlier_messages() {
+    for restarts in [false, true] {
+        let mut world = world(1);
+        assert_eq!(world.ask("bob", append(0, "first")), Answer::Done);
+        world.send("alice", "bob", "for the old keys");
+        world.pass(1_000);
+        let reset = AppendDeviceList { after: 1, begins_identity: true, entry: "second".into() };
+        assert_eq!(world.ask("bob", KeyRequest::AppendDeviceList(reset).into()), Answer::Done);
+        if restarts {
+            world.restart();
+            world.attach("alice");
+            world.attach("bob");
+        }
+        let reads = |world: &mut World, offset, seq| {
+            world.acknowledge("bob", offset);
+            let read = MarkRead { target: Target::User(user("alice")), up_to: Seq(seq) };
+            let asked = world.begin_any("bob", Request::MarkRead(read));
+            world.settle();
+            assert_eq!(world.answer(asked), Some(Answer::Done));
+            delivered(world)
+        };
+        assert_eq!(reads(&mut world, 3, 1), [], "restarts: {restarts}");
+        world.send("alice", "bob", "for the new keys");
+        assert_eq!(reads(&mut world, 5, 2), [2]);
     }
 }
 

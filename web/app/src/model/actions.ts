@@ -5,6 +5,7 @@ import type { App } from './app.js';
 import { noteBlock } from './blocks.js';
 import type { Chat } from './chat.js';
 import { forwardFile } from './files.js';
+import { placeOfChange } from './past.js';
 import { announce, say } from './voice.js';
 import { t } from './words.js';
 
@@ -22,8 +23,10 @@ export function canAnswer(app: App, chat: Chat, item: Item): item is MessageItem
   return item.type === 'message' && isEncrypted && canSendRich(app, chat);
 }
 
+/** Returns `true` if the user can edit an item. Nobody edits a message from before a change of the own keys. */
 export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {
-  return canAnswer(app, chat, item) && item.from === app.user && !chat.isPlain(item);
+  const isEarlier = chat.keyChanges.value.some((change) => change.user === app.user && placeOfChange(change, [item]) > 0);
+  return canAnswer(app, chat, item) && item.from === app.user && !chat.isPlain(item) && !isEarlier;
 }
 
 /** Returns `true` if the user can delete an item. An own message needs no right to write. */
