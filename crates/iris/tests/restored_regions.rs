@@ -348,6 +348,23 @@ mod long {
     use crate::support::curl::Curl;
 
     #[test]
+    fn webhook_is_found_and_ended_from_another_region_which_says_when_it_cannot_look() {
+        let mut regions = Regions::start();
+        let mut anna = regions.person("anna", US);
+        let bert = regions.person("bert", EU);
+        let fields = json!({"name": "g", "members": [bert.name], "policy": ["admins_add"]});
+        let group = anna.chat.ask("group_create", fields, "group");
+        add_hook(&mut anna.chat, &group, "CI");
+        assert!(succeed(&regions.eu, "admin secrets list").contains(&format!("made by {}", anna.name)));
+        let said = succeed(&regions.eu, &format!("admin suspend --user {} --end-secrets", anna.name));
+        assert!(said.contains("secrets ended: 1"), "{said}");
+        assert!(succeed(&regions.us, "admin secrets list").contains("webhooks and API keys: 0"));
+
+        assert_eq!(regions.us.stop(), Some(0));
+        refuse(&regions.eu, "admin secrets list", "the list is not complete");
+    }
+
+    #[test]
     fn revoked_api_key_and_removed_webhook_stay_out_after_the_restore_of_their_region() {
         let mut regions = Regions::start();
         let authority = regions.deployment.secrets.file("ca.pem");

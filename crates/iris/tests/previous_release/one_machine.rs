@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use iris_testkit::postgres::PostgresServer;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::release::{Release, from_each_release};
 use super::{DOCUMENT, NEWEST, Traffic, command, documented, old_client};
@@ -125,6 +125,29 @@ from_each_release!(
     server_on_files_upgrades_by_itself_and_the_release_restores_its_backup,
     server_on_postgresql_can_be_taken_back_until_the_operator_finishes,
 );
+
+#[test]
+fn webhook_and_api_key_of_0_3_outlast_an_erasure_until_they_are_ended() {
+    let release = Release::LATEST;
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::of_program(release.program(), folder.path(), &[]);
+    let configuration = server.file("iris.toml");
+    drop(start_release(release, &mut server));
+    server.kill();
+    start(&mut server, &this_program());
+    let admin = |words: &str| {
+        let arguments: Vec<&str> = ["admin"].into_iter().chain(words.split(' ')).collect();
+        command(&this_program(), &arguments, &configuration).unwrap()
+    };
+    admin("suspend --user carol");
+    admin("erase --now --user carol");
+    let listed = admin("secrets list --user carol --json");
+    let secrets: Vec<Value> = listed.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let states: Vec<&Value> = secrets.iter().map(|secret| &secret["maker_state"]).collect();
+    assert_eq!(states, ["erased", "unknown"]);
+    admin(&format!("secrets end --group {} --webhook CI", secrets[0]["group"].as_str().unwrap()));
+    assert_eq!(admin("secrets list --left-behind --json"), "");
+}
 
 #[test]
 fn finished_server_on_postgresql_goes_back_with_a_backup_that_this_version_has_made() {
