@@ -11,7 +11,8 @@ export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, ha
 const TROUBLE = {
   unreadable: '.bubble-other',
   warning: '.failure, .lock-open, .is-alarm, .is-wrong, .composer-note:has(button), .toast',
-  question: '.approval, .notice, .offer:not([aria-label="Offer of notifications"])',
+  question: '.approval, .notice, .offer:not([aria-label="Offer of notifications"], .new-device)',
+  told: '.new-device p',
 };
 
 /** Moves the clock of a page. */
@@ -184,6 +185,13 @@ export class Device {
     }
     await this.press(password ? 'Sign in with the password' : 'Sign in with a passkey');
     await this.ready();
+  }
+
+  /** Signs in at the provider, from the front page or from an invitation. */
+  async visitProvider() {
+    await this.press('Sign in with Example Org');
+    await this.page.fill('[name=login]', this.person.subject);
+    await this.page.click('button', { noWaitAfter: true });
   }
 
   /** Goes back to the list of chats, which a phone shows in place of an open one. */

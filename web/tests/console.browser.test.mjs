@@ -173,6 +173,8 @@ test('a session without a recent proof is asked for the password or a passkey', 
   await first.click('text=Type its code');
   await enter(first, '[name=code]', await third.textContent('.approval-code'));
   await third.waitForSelector('.sidebar');
+  await first.waitForSelector('.toast:has-text("The new device can read")');
+  assert.equal(await first.locator('.new-device').count(), 0, 'an approved device is no news');
   await enter(third, '[aria-label="Settings"]');
   await enter(third, button('Add a passkey'));
   await enter(third, 'dialog [name=password]', PASSWORD);

@@ -69,7 +69,7 @@ export class KeyboardUser {
     await page.waitForSelector('.message:not(.is-waiting) .voice-note');
     expect(this.#device, group, '').isVoiceNote = true;
     await chooseByKeys(page, 'Thank you', 'Who has read it');
-    await page.getByText('Read by 0 of 6').waitFor();
+    await page.getByText('Read by 0 of 7').waitFor();
     await this.#check('readers');
     await keyboard.press('Escape');
   }

@@ -1,7 +1,7 @@
 // A server with the defaults of `iris setup`, whose clock can be moved by days.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -55,6 +55,11 @@ export class Organisation {
     await this.#end();
     await work();
     await this.#serve();
+  }
+
+  /** Adds a section to the configuration, and starts the server again. */
+  configure(section) {
+    return this.without(() => appendFileSync(this.#config, `\n${section}`));
   }
 
   async backUp() {
@@ -113,6 +118,7 @@ export class Organisation {
   }
 
   #environment() {
-    return { ...process.env, ...(this.aheadS !== 0 && clockAhead(this.aheadS)) };
+    // The proxy of the developer's network cannot reach a provider on loopback.
+    return { ...process.env, https_proxy: '', HTTPS_PROXY: '', ...(this.aheadS !== 0 && clockAhead(this.aheadS)) };
   }
 }

@@ -11,7 +11,8 @@ import { Server } from './server.mjs';
 const MANUAL = new URL('../../docs/operate/single-sign-on.md', import.meta.url);
 /** It has characters that the header `Authorization` has to encode. */
 const CLIENT_SECRET = 'secret: of+the/test%client';
-const DAY_S = 86_400;
+/** Lifetime of all that the provider issues. */
+const LIFE_S = 7 * 86_400;
 const FORM = '<!doctype html><html lang="en"><title>Example Org</title><form method="post"><input name="login" autofocus><button>Go on</button></form>';
 
 export class TestProvider {
@@ -22,6 +23,21 @@ export class TestProvider {
 
   /** @type {(more?: string) => Promise<TestProvider>} Starts a provider, and a server with the configuration of the manual. */
   static async start(more) {
+    const started = await TestProvider.#listen();
+    started.#serve(started.origin);
+    await started.restartServer(more);
+    return started;
+  }
+
+  /** @type {(origin: string) => Promise<TestProvider>} Starts only a provider, for a server that the test runs at `origin`. */
+  static async startFor(origin) {
+    const started = await TestProvider.#listen();
+    await started.server.kill();
+    started.#serve(origin);
+    return started;
+  }
+
+  static async #listen() {
     const started = new TestProvider();
     const { server } = started;
     await once(started.#listener.listen(0, '127.0.0.1'), 'listening');
@@ -30,8 +46,6 @@ export class TestProvider {
     // The proxy of the developer's network cannot reach this provider.
     server.environment = { https_proxy: '', HTTPS_PROXY: '' };
     await server.start();
-    started.#serve();
-    await started.restartServer(more);
     return started;
   }
 
@@ -45,14 +59,20 @@ export class TestProvider {
     return this.server.origin.replace('127.0.0.1', 'localhost');
   }
 
-  /** @type {(more?: string) => Promise<void>} Starts the server again, with `more` keys in the section of the manual. */
-  async restartServer(more = '') {
+  /** @returns {string} The section of the manual for this provider. */
+  section() {
     const file = (name) => join(this.server.directory, name);
     const section = readFileSync(MANUAL, 'utf8').split('```toml\n')[1].split('```')[0];
     const own = section.replace('https://login.example.org', this.issuer).replace('provider.secret', file('provider.secret'));
     writeFileSync(file('provider.secret'), `\ufeff${CLIENT_SECRET}\r\n`, { mode: 0o600 });
-    writeFileSync(file('overrides.toml'), `${own}ca_file = "${file('ca.pem')}"\n${more}\n`);
-    this.server.more = ['--no-accounts', '--overrides', file('overrides.toml')];
+    return `${own}ca_file = "${file('ca.pem')}"\n`;
+  }
+
+  /** @type {(more?: string) => Promise<void>} Starts the server again, with `more` keys in the section of the manual. */
+  async restartServer(more = '') {
+    const overrides = join(this.server.directory, 'overrides.toml');
+    writeFileSync(overrides, `${this.section()}${more}\n`);
+    this.server.more = ['--no-accounts', '--overrides', overrides];
     await this.server.kill();
     await this.server.start();
   }
@@ -64,10 +84,10 @@ export class TestProvider {
     this.#listener.closeAllConnections();
   }
 
-  #serve() {
+  #serve(origin) {
     const pem = (name) => readFileSync(join(this.server.directory, name));
     this.#listener.setSecureContext({ cert: pem('server.pem'), key: pem('server.key') });
-    const provider = new Provider(this.issuer, this.#configuration());
+    const provider = new Provider(this.issuer, this.#configuration(origin));
     const callback = provider.callback();
     this.#listener.on('request', (request, response) => {
       if (request.url.startsWith('/interaction/')) interact(provider, request, response).catch((error) => response.destroy(error));
@@ -75,11 +95,11 @@ export class TestProvider {
     });
   }
 
-  #configuration() {
+  #configuration(origin) {
     const client = {
       client_id: 'iris',
       client_secret: CLIENT_SECRET,
-      redirect_uris: [`${this.origin}/api/v2/sign-on/callback`],
+      redirect_uris: [`${origin}/api/v2/sign-on/callback`],
       grant_types: ['authorization_code', 'refresh_token'],
     };
     const account = (sub) => ({ accountId: sub, claims: () => ({ sub, ...this.users.get(sub) }) });
@@ -92,7 +112,7 @@ export class TestProvider {
       pkce: { required: () => true },
       // A second use of a refresh token then ends the whole grant.
       rotateRefreshToken: true,
-      ttl: Object.fromEntries(['AccessToken', 'IdToken', 'Interaction', 'Session', 'Grant', 'RefreshToken'].map((kind) => [kind, DAY_S])),
+      ttl: Object.fromEntries(['AccessToken', 'IdToken', 'Interaction', 'Session', 'Grant', 'RefreshToken'].map((kind) => [kind, LIFE_S])),
       findAccount: (_, sub) => (this.users.has(sub) ? account(sub) : undefined),
     };
   }

@@ -104,6 +104,13 @@ test('a passkey brings the history back, and its PRF output never reaches the se
     return [...new Uint8Array(given.getClientExtensionResults().prf.results.first)];
   });
   assertUnseen(sent, output);
+
+  await page.click('[aria-label="Settings"]');
+  await page.waitForSelector('.setting:has-text("Passkey 1"):has-text("Used in Chrome on Linux")');
+  await press(page, 'Describe passkey 1');
+  await assertAccessible(page, 'label of a passkey');
+  await enter(page, 'dialog [name=label]', 'Blue key on my key ring');
+  await page.waitForSelector('.setting:has-text("Blue key on my key ring")');
 });
 
 test('a passkey without PRF leads to a password, and the console tells who has no recovery', LIMIT, async (t) => {
@@ -159,6 +166,25 @@ test('a leaked password ends the recovery key, and the new password has the next
   await page.waitForSelector('text=If you lose all your devices');
   assert.notEqual(await showKey(page), exposed);
   await readNote(await signIn(t, addressOf(page), 'emil', NEW_PASSWORD));
+});
+
+test('a browser tells of a device that the password has let in while it was closed, until that is revoked', LIMIT, async (t) => {
+  const page = await join(t, 'nora', 'Nora');
+  await writeNote(page, 'nora');
+  const address = addressOf(page);
+  await page.goto('about:blank');
+  const intruder = await signIn(t, address, 'nora');
+  await readNote(intruder);
+  assert.equal(await intruder.locator('.new-device').count(), 0);
+
+  await page.goto(address);
+  await page.waitForSelector('.new-device:has-text("“Chrome on Linux” has signed in as you, and can read all your messages")');
+  await assertAccessible(page, 'new device');
+  await page.reload();
+  await press(page, 'That was not me');
+  await page.locator('.device', { hasNotText: 'This browser' }).getByLabel(/^Revoke /).click();
+  await press(page, 'Revoke as lost or stolen');
+  await page.waitForSelector('.new-device', { state: 'detached' });
 });
 
 // Four browsers derive a key from the password, twice as many as in the other tests.

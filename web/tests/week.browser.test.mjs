@@ -1,8 +1,8 @@
-// A week of eight people on a server with the default settings. Except for one notification, only one page is open at a time, so nobody
-// depends on another being online. All trouble that a page shows is counted, and each evening every chat on every device is compared
-// with what was written. With IRIS_SCREENSHOTS=DIRECTORY, pictures of them are saved there.
+// A week of nine people on a server with the default settings and single sign-on. Except for one notification, only one page is open at a
+// time, so nobody depends on another being online. All trouble that a page shows is counted, and each evening every chat on every device
+// is compared with what was written. With IRIS_SCREENSHOTS=DIRECTORY, pictures of them are saved there.
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { after, mock, test } from 'node:test';
 import { launch } from './browser.mjs';
 import { Device, LAPTOP, PHONE } from './colleague.mjs';
 import { CANARY, addChat, expect, faultsOf, inspect, inspectAll, titleOf, written } from './expectations.mjs';
@@ -12,14 +12,20 @@ import { Leaks } from './leaks.mjs';
 import { Organisation } from './organisation.mjs';
 import { FIELD } from './pages.mjs';
 import { pictureFile } from './pictures.mjs';
+import { TestProvider } from './provider.mjs';
 
 const EVERYBODY = 'Everybody';
 const DAY = { timeout: 900_000 };
 const RETENTION_DAYS = 30;
 /** Short notes that ask nothing and are not about keys. */
-const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^Your report is on its way$/, /^The server was restored from a backup\./];
+const NOTES = [/^7 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^Your report is on its way$/, /^The server was restored from a backup\./];
 
 const organisation = await Organisation.start();
+const provider = await TestProvider.startFor(organisation.origin);
+await organisation.configure(provider.section());
+// The provider runs in this process, and its clock has to follow the days, too.
+const { now } = Date;
+mock.method(Date, 'now', () => now() + organisation.aheadS * 1_000);
 // The browser does not know the server's authority, and would refuse the service worker.
 const browser = await launch(undefined, ['--ignore-certificate-errors']);
 const world = { organisation, browser, leaks: new Leaks(), errors: [], trouble: [] };
@@ -27,6 +33,7 @@ world.leaks.forbid('the canary', CANARY);
 after(async () => {
   await world.browser.close();
   await organisation.stop();
+  await provider.stop();
 });
 
 const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi'].map((name) => {
@@ -36,7 +43,12 @@ const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'C
   return person;
 });
 
-const everybody = addChat([alice, bob, carol, dave, erin, frank, grace], EVERYBODY);
+// Ivy signs in only through the provider. Her password is for the history.
+const ivy = { name: 'Ivy', user: 'ivy', subject: '1009', devices: [] };
+setPassword(ivy, 'marmalade kite Ivy 71');
+provider.users.set(ivy.subject, { preferred_username: 'ivy', name: 'Ivy' });
+
+const everybody = addChat([alice, bob, carol, dave, erin, frank, grace, ivy], EVERYBODY);
 const welcome = addChat([alice, bob]);
 let project;
 let payroll;
@@ -110,9 +122,41 @@ async function arrive(person, link, kind, work) {
   world.leaks.forbidKeyOf(`${person.name}'s invitation`, link);
   const device = await addDevice(person, kind === PHONE ? 'phone' : 'laptop', kind);
   await device.use(async () => {
-    await device.chooseCredential();
+    await (person.subject ? protectHistory(device) : device.chooseCredential());
     await work(device);
   }, link);
+}
+
+/** Signs in at the provider for the first time, and follows the page's advice. */
+async function protectHistory(device) {
+  const { page, person } = device;
+  await device.visitProvider();
+  await page.waitForSelector('.offer:has-text("does not bring them back")');
+  await device.picture('only single sign-on');
+  await device.press('Choose a password');
+  await page.fill('.dialog [name=password]', person.password);
+  await device.press('Use this password');
+  await page.waitForSelector('.toast:has-text("The password is set")');
+  await page.waitForSelector('.offer:has-text("does not bring them back")', { state: 'detached' });
+  accept(device, /Signing in with Example Org does not bring them back|^The password is set$/);
+}
+
+/** Takes what a device has shown for a good reason out of the count. */
+function accept(device, expected) {
+  const others = world.trouble.filter((shown) => shown.device !== device || !expected.test(shown.text));
+  world.trouble.splice(0, Infinity, ...others);
+}
+
+/** Opens a device that has to tell its person of a new one. */
+function confirmNewDevice(device, name) {
+  return device.use(async ({ page }) => {
+    await page.waitForSelector(`.new-device:has-text("“${name}” has signed in as you")`);
+    await device.picture('told of a new device');
+    await device.press('That was me');
+    await page.waitForSelector('.new-device', { state: 'detached' });
+    await device.ready();
+    accept(device, /has signed in as you, and can read all your messages/);
+  });
 }
 
 /** Returns the trouble that pages have shown since the last call. */
@@ -138,7 +182,7 @@ function day(name, work) {
   });
 }
 
-day('Monday: the owner invites six people, writes to them before anybody has signed in, and closes her laptop', async () => {
+day('Monday: the owner invites seven people, writes to them before anybody has signed in, and closes her laptop', async () => {
   const invited = everybody.members.slice(1);
   const names = invited.map(({ name }) => name);
   const links = new Map();
@@ -177,6 +221,7 @@ day('Tuesday: Bob adds a phone, Carol begins a second group, and Frank uses the 
     await phone.signIn();
     await say(phone, welcome, 'Thank you, from my phone.');
   });
+  await confirmNewDevice(bob.devices[0], 'Chrome on Android');
   project = addChat([carol, bob, dave, erin], 'Project');
   await carol.devices[0].use(async (device) => {
     await device.createGroup('Project', ['Bob', 'Dave', 'Erin']);
@@ -230,6 +275,7 @@ day('Wednesday: Erin pastes and drops files, Bob reports and blocks Grace, Carol
   await dropIn(carol, everybody, 'Last words of my old phone.');
   const phone = await addDevice(carol, 'new phone', PHONE);
   await phone.use(() => phone.signIn());
+  await confirmNewDevice(old, 'Chrome on Android');
   await old.use(async () => {
     await old.showList();
     await old.press('Settings');
@@ -296,13 +342,26 @@ day('Thursday: Dave loses his only phone, and Bob starts, searches and writes wh
   });
 });
 
-day('Friday: Erin clears her browser, and Frank forgets his password', async () => {
+day('Friday: Erin clears her browser, Ivy loses her laptop, and Frank forgets his password', async () => {
   const [cleared] = erin.devices;
   await cleared.clear();
   await dropIn(frank, payroll, 'Written while Erin has nothing.');
   await cleared.use(async () => {
     await cleared.signIn();
     await say(cleared, payroll, 'I have it all back.');
+  });
+  await dropDevice(ivy.devices[0]);
+  await dropIn(bob, everybody, 'Written while Ivy has no laptop.');
+  const laptop = await addDevice(ivy, 'new laptop', LAPTOP);
+  await laptop.use(async ({ page }) => {
+    await laptop.visitProvider();
+    await page.waitForSelector('button:text-is("Use your password")');
+    await laptop.picture('after single sign-on');
+    await laptop.press('Use your password');
+    await page.fill('.dialog [name=password]', ivy.password);
+    await page.keyboard.press('Enter');
+    await say(laptop, everybody, 'My new laptop has everything.');
+    accept(laptop, /^Approve this browser/);
   });
   setPassword(frank, 'a password that Frank keeps 38');
   const [device] = frank.devices;
@@ -338,6 +397,7 @@ day('Saturday: Heidi joins, Grace leaves, and Alice and Frank add phones, whose 
   for (const person of [alice, frank]) {
     const phone = await addDevice(person, 'phone', PHONE);
     await phone.use(() => phone.signIn());
+    await confirmNewDevice(person.devices[0], 'Chrome on Android');
   }
   return faults;
 });

@@ -22,7 +22,7 @@ const BROWSER_TEST: &str = ".browser.test.mjs";
 const VECTORS: &str = "vectors.test.mjs";
 /// Test of the web client in Firefox. Only a full run has it.
 const FIREFOX: &str = "firefox.test.mjs";
-/// Browser test that lives a week with eight people. It is a step of its own in a full run.
+/// Browser test that lives a week with nine people. It is a step of its own in a full run.
 const WEEK: &str = "week.browser.test.mjs";
 /// Browser tests that run without `--full`: each file with a part of their names. `.` stands for all.
 const STANDARD: &[(&str, &str)] = &[
@@ -102,7 +102,7 @@ pub(crate) fn browser(root: &Path, tier: Tier, record: &Record) -> Result<Outcom
     STANDARD.iter().try_fold(Outcome::NOTHING, |all, (file, pattern)| Ok(all.and(tests.run(file, pattern)?)))
 }
 
-/// Lives a week with eight people in Chromium.
+/// Lives a week with nine people in Chromium.
 pub(crate) fn week(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
     Tests { root, tier: Tier::Full, record, store: Store::IndexedDb }.run_whole(&[WEEK])
 }

@@ -1,5 +1,6 @@
 //! Re-authentication, and a user's own display name, password and passkeys.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::Json;
@@ -7,7 +8,7 @@ use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::management;
-use iris_types::{DeviceId, UserId};
+use iris_types::{DeviceId, DeviceLabel, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange, SecretHash};
 use serde::{Deserialize, Serialize};
 
@@ -49,12 +50,20 @@ pub(crate) struct PasskeyIdBody {
     id: String,
 }
 
+#[derive(Deserialize)]
+pub(crate) struct PasskeyLabelBody {
+    id: String,
+    label: String,
+}
+
 #[derive(Serialize)]
 pub(crate) struct Account {
     role: &'static str,
     password: bool,
     password_is_derived: bool,
     passkeys: Vec<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    passkey_labels: BTreeMap<String, String>,
     recovery: Option<RecoveryState>,
     fresh_for_s: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -84,13 +93,20 @@ pub(crate) async fn read(
     State(service): State<Arc<Service>>,
     caller: Reader,
 ) -> Result<Json<Account>, Problem> {
-    let (mut has_password, mut passkeys) = (false, Vec::new());
+    let mut has_password = false;
+    let mut passkeys = Vec::new();
+    let mut passkey_labels = BTreeMap::new();
     let (credentials, _) = read_credentials(&service, &caller.user).await?;
     let recovery = recovery::read(&service, &caller.user).await?;
     for credential in &credentials {
         match credential {
             Credential::Password(_) | Credential::DerivedPassword(_) => has_password = true,
-            Credential::Passkey(passkey) => passkeys.push(BASE64.encode(&passkey.id)),
+            Credential::Passkey(passkey) => {
+                let id = BASE64.encode(&passkey.id);
+                passkey_labels
+                    .extend(passkey.label.as_ref().map(|label| (id.clone(), label.as_str().to_owned())));
+                passkeys.push(id);
+            }
         }
     }
     Ok(Json(Account {
@@ -98,6 +114,7 @@ pub(crate) async fn read(
         password: has_password,
         password_is_derived: credentials.iter().any(Credential::is_derived_password),
         passkeys,
+        passkey_labels,
         recovery: recovery.map(|recovery| recovery::state(&service, &recovery)),
         fresh_for_s: caller.fresh_for_ms / 1_000,
         provider: provider_changes::provider_of(&service, &caller.user).await?.map(Offered::from),
@@ -214,8 +231,7 @@ pub(crate) async fn remove_passkey(
     FreshCaller(caller): FreshCaller,
     Body(body): Body<PasskeyIdBody>,
 ) -> Result<Json<Empty>, Problem> {
-    let id = BASE64.decode(body.id);
-    let id = id.map_err(|_| Problem::field("id", "The id of a passkey is in base64url."))?;
+    let id = passkey_id(&body.id)?;
     change(
         &service,
         &caller.user,
@@ -224,6 +240,23 @@ pub(crate) async fn remove_passkey(
         "removed a passkey",
     )
     .await
+}
+
+pub(crate) async fn label_passkey(
+    State(service): State<Arc<Service>>,
+    FreshCaller(caller): FreshCaller,
+    Body(body): Body<PasskeyLabelBody>,
+) -> Result<Json<Empty>, Problem> {
+    let label = DeviceLabel::new(body.label.trim())
+        .map_err(|_| Problem::field("label", "A label has 1 to 64 bytes, and no hidden characters."))?;
+    let labelling = CredentialChange::LabelPasskey { id: passkey_id(&body.id)?.into(), label };
+    change(&service, &caller.user, caller.secret, labelling, "labelled a passkey")
+        .await
+        .map_err(Problem::or_upgrading)
+}
+
+fn passkey_id(text: &str) -> Result<Vec<u8>, Problem> {
+    BASE64.decode(text).map_err(|_| Problem::field("id", "The id of a passkey is in base64url."))
 }
 
 /// Has the vnode make the change. `done` is for the log.

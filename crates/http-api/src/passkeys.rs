@@ -90,7 +90,8 @@ impl Registration {
         };
         let is_valid = id == decode(&self.id)?
             && [id, &public_key].iter().all(|field| (1..=PASSKEY_FIELD_BYTES_MAX).contains(&field.len()));
-        let passkey = Passkey { id: id.to_vec().into(), algorithm, public_key: public_key.into() };
+        let passkey =
+            Passkey { id: id.to_vec().into(), algorithm, public_key: public_key.into(), label: None };
         (is_valid && parsed_key(&passkey).is_some()).then_some(passkey)
     }
 }

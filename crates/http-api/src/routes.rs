@@ -53,6 +53,7 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route("/account/recovery", post(recovery::change))
         .route("/account/signed-in", post(account::signed_in))
         .route("/account/add-passkey", post(account::add_passkey))
+        .route("/account/label-passkey", post(account::label_passkey))
         .route("/account/remove-passkey", post(account::remove_passkey))
         .route("/reauthenticate", post(account::reauthenticate))
         .route("/provider/sign-in", post(sign_on::sign_in))

@@ -32,6 +32,7 @@ fn passkey() -> Credential {
         id: Bytes::from_static(b"id of a passkey"),
         algorithm: PasskeyAlgorithm::EdDsa,
         public_key: Bytes::from_static(b"its public key"),
+        label: None,
     })
 }
 

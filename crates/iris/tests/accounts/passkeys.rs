@@ -81,10 +81,23 @@ fn added_passkey_makes_a_session_fresh_until_it_is_removed() {
     let expected = [json!("standard"), json!(true), json!([BASE64.encode(ID)]), json!(0)];
     assert_eq!(["role", "password", "passkeys", "fresh_for_s"].map(|field| account[field].clone()), expected);
 
+    let label = |text: &str| json!({"id": BASE64.encode(ID), "label": text});
+    assert_eq!(second.post("account/label-passkey", label("Mine"))["code"], "reauthentication_required");
+    for bad in ["", "a\u{202e}b", &"x".repeat(65)] {
+        assert_eq!(first.post("account/label-passkey", label(bad))["field"], "label");
+    }
+    assert_eq!(first.post("account/label-passkey", label(" On the key ring ")), json!({}));
+    assert_eq!(
+        second.post("account", json!({}))["passkey_labels"],
+        json!({BASE64.encode(ID): "On the key ring"})
+    );
+
     let used = json!({"passkey": first.passkey("webauthn.get")});
     assert_eq!(first.post("reauthenticate", used.clone())["fresh_for_s"], 1_800);
     assert_eq!(second.post("reauthenticate", used)["code"], "wrong_passkey");
     assert_eq!(first.post("account/remove-passkey", json!({"id": BASE64.encode(ID)})), json!({}));
+    assert_eq!(first.post("account/label-passkey", label("Gone")), json!({}));
+    assert_eq!(second.post("account", json!({})).get("passkey_labels"), None);
     let removed = json!({"passkey": second.passkey("webauthn.get")});
     assert_eq!(second.post("reauthenticate", removed)["code"], "wrong_passkey");
 }

@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use iris_types::files::StoredFile;
-use iris_types::{CellId, ConversationId, DeviceId, Format, MessageId, Timestamp, UserId};
+use iris_types::{CellId, ConversationId, DeviceId, DeviceLabel, Format, MessageId, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::bot::{BotCall, KeyDetails, ManagerCall};
@@ -20,7 +20,7 @@ use super::refusal::AccountRefusal;
 use super::role::Role;
 use super::sign_on::{RefreshToken, SignOnStatus};
 use super::sign_on_call::SignOnCall;
-use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
+use super::state::{Credential, DisplayName, LinkMaker, PASSKEY_LABELS, Passkey, PasswordHash, SecretHash};
 use super::summary::{Standing, Summary};
 use super::token_session::{PresentedToken, UNLOCK_ONLY};
 use crate::hooks::{HookCall, HookDetails};
@@ -194,6 +194,10 @@ pub enum CredentialChange {
     AddPasskey(Passkey),
     /// Removes the passkey with this id, unless it is the only way to sign in.
     RemovePasskey(Bytes),
+    LabelPasskey {
+        id: Bytes,
+        label: DeviceLabel,
+    },
 }
 
 /// A session that a sign-in asks for. The fields are those of [`super::Session`].
@@ -371,6 +375,7 @@ impl AccountCall {
             | Self::ChangeCredentials { change: CredentialChange::SetUnlockPassword { .. }, .. } => {
                 UNLOCK_ONLY
             }
+            Self::ChangeCredentials { change: CredentialChange::LabelPasskey { .. }, .. } => PASSKEY_LABELS,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES
             }
@@ -484,7 +489,10 @@ impl AccountCall {
                 | Self::UseToken { session_for: Some(_), .. }
                 | Self::Create { .. }
                 | Self::InviteWithRole { .. }
-                | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }
+                | Self::ChangeCredentials {
+                    change: CredentialChange::AddPasskey(_) | CredentialChange::LabelPasskey { .. },
+                    ..
+                }
                 | Self::List { .. }
                 | Self::UpdateListing
                 | Self::Rename { .. }

@@ -5,7 +5,8 @@
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
 //!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1;
-//!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1; 20: makers of API keys
+//!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1; 20: makers of API keys;
+//!             21: optional label of each credential
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -18,6 +19,7 @@
 //! A list follows its count, and an optional value follows a flag. A call or an answer is a byte for its kind, and
 //! then its fields in the order of their declaration. A profile ends with tagged 1: bot 1. A summary ends with tagged
 //! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1; 17: optional issuer; 18: makers of API keys.
+//! A list of credentials ends with tagged 1: optional label of each.
 
 use bytes::{BufMut, Bytes};
 use iris_types::files::StoredFile;
@@ -185,7 +187,7 @@ record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, 
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
-record!(Passkey: id, algorithm, public_key);
+record!(Passkey: id, algorithm, public_key; tagged label);
 record!(Session: device, secret, token, created_at, used_at, code; tagged authenticated_at, subscription);
 record!(DirectoryEntry: user, name);
 record!(NewSession: device, secret, token);
@@ -211,7 +213,7 @@ variants!(Credential: 1 Password(hash), 2 Passkey(passkey), 3 DerivedPassword(ha
 variants!(RecoveryKeyState: 1 Unknown, 2 Unwritten, 3 Written);
 variants!(CredentialChange:
     1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap },
-    5 SetUnlockPassword { hash, wrap });
+    5 SetUnlockPassword { hash, wrap }, 6 LabelPasskey { id, label });
 variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
 variants!(Standing: 1 Active, 2 Suspended, 3 Left);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
@@ -362,6 +364,7 @@ impl AccountAnswer {
         self.put(&mut bytes);
         match self {
             Self::Profile { is_bot, .. } => put_unless_default(&mut bytes, 1, is_bot),
+            Self::Credentials { list, .. } => put_unless_default(&mut bytes, 1, &labels_of(list)),
             Self::Summary(summary) => {
                 put_unless_default(&mut bytes, 1, &summary.api_keys);
                 put_unless_default(&mut bytes, 2, &summary.managed_by);
@@ -385,6 +388,7 @@ impl AccountAnswer {
         let mut tagged = reader.tagged();
         match &mut answer {
             Self::Profile { is_bot, .. } => *is_bot = read_or_default(&mut tagged, 1)?,
+            Self::Credentials { list, .. } => set_labels(list, read_or_default(&mut tagged, 1)?),
             Self::Summary(summary) => {
                 summary.api_keys = read_or_default(&mut tagged, 1)?;
                 summary.managed_by = read_or_default(&mut tagged, 2)?;
@@ -424,6 +428,7 @@ impl Account {
         put_unless_default(&mut bytes, 18, &self.is_unlock_only);
         put_unless_default(&mut bytes, 19, &self.is_made_by_token);
         put_unless_default(&mut bytes, 20, &self.key_makers);
+        put_unless_default(&mut bytes, 21, &labels_of(&self.credentials));
         bytes.into()
     }
 
@@ -455,8 +460,28 @@ impl Account {
         account.is_unlock_only = read_or_default(&mut tagged, 18)?;
         account.is_made_by_token = read_or_default(&mut tagged, 19)?;
         account.key_makers = read_or_default(&mut tagged, 20)?;
+        set_labels(&mut account.credentials, read_or_default(&mut tagged, 21)?);
         tagged.end()?;
         Ok(account)
+    }
+}
+
+/// Returns the label of each credential, up to the last that has one.
+fn labels_of(credentials: &[Credential]) -> Vec<Option<DeviceLabel>> {
+    let label_of = |credential: &Credential| match credential {
+        Credential::Passkey(passkey) => passkey.label.clone(),
+        Credential::Password(_) | Credential::DerivedPassword(_) => None,
+    };
+    let mut labels: Vec<Option<DeviceLabel>> = credentials.iter().map(label_of).collect();
+    while labels.pop_if(|label| label.is_none()).is_some() {}
+    labels
+}
+
+fn set_labels(credentials: &mut [Credential], labels: Vec<Option<DeviceLabel>>) {
+    for (credential, label) in credentials.iter_mut().zip(labels) {
+        if let Credential::Passkey(passkey) = credential {
+            passkey.label = label;
+        }
     }
 }
 

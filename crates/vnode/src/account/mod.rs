@@ -67,8 +67,8 @@ pub use shard::{Shard, WordSearch};
 pub use sign_on::{Confirmation, ExternalId, RefreshToken, SignOn, SignOnStatus};
 pub use sign_on_call::{ConnectBy, SignOnCall};
 pub use state::{
-    Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
-    PasswordHash, SecretHash, Session, Subscription,
+    Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, PASSKEY_LABELS, Passkey,
+    PasskeyAlgorithm, PasswordHash, SecretHash, Session, Subscription,
 };
 pub use summary::{DeviceDetails, SessionDates, Standing, Summary};
 pub use token_session::{PresentedToken, UNLOCK_ONLY};

@@ -7,7 +7,7 @@ use iris_server_limits::{
     DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS,
     LOGIN_SKEW_MS_MAX,
 };
-use iris_types::{DeviceId, Timestamp, UserId, hidden_text};
+use iris_types::{DeviceId, DeviceLabel, Format, Timestamp, UserId, hidden_text};
 
 use super::bot::{ApiKey, Bot, KeyMaker, Manager};
 use super::recovery::Recovery;
@@ -124,7 +124,12 @@ pub struct Passkey {
     pub algorithm: PasskeyAlgorithm,
     /// The key as SubjectPublicKeyInfo in DER.
     pub public_key: Bytes,
+    /// The words by which its user tells it from other passkeys.
+    pub label: Option<DeviceLabel>,
 }
+
+/// The first format in which a passkey has a label.
+pub const PASSKEY_LABELS: Format = Format(3);
 
 /// Signature algorithm of a passkey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

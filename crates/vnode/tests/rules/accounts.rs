@@ -57,9 +57,18 @@ pub(crate) fn sample_account() -> Account {
         id,
         algorithm: PasskeyAlgorithm::EdDsa,
         public_key,
+        label: None,
     }));
     (account.role, account.role_at) = (account::Role::Owner, Timestamp(7));
     Account { is_suspended: true, resumed_at: Timestamp(5), last_challenge: Timestamp(6), ..account }
+}
+
+pub(crate) fn sample_with_label() -> Event {
+    let mut account = sample_account();
+    let Some(Credential::Passkey(passkey)) = account.credentials.last_mut() else { panic!("no passkey") };
+    passkey.label = iris_types::DeviceLabel::new("On the key ring").ok();
+    assert_eq!(Account::decode(&account.encode()).as_ref(), Ok(&account));
+    Event::Account { user: user("a"), account: account.encode() }
 }
 
 impl Anna {

@@ -91,6 +91,7 @@ fn stored_layouts_are_unchanged() {
         (Format::FILES, "files_", file_events()),
         (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),
         (TENURES, "tenures_", tenure_events()),
+        (iris_vnode::account::PASSKEY_LABELS, "passkey_labels_", vec![crate::accounts::sample_with_label()]),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];
     for (format, prefix, events) in cases {

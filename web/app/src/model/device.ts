@@ -7,10 +7,15 @@ import { t } from './words.js';
 const BROWSERS = [['Edg', 'Edge'], ['Firefox', 'Firefox'], ['FxiOS', 'Firefox'], ['Chrome', 'Chrome'], ['CriOS', 'Chrome'], ['Safari', 'Safari']];
 const SYSTEMS = [['iPhone', 'iPhone'], ['iPad', 'iPad'], ['Android', 'Android'], ['CrOS', 'ChromeOS'], ['Windows', 'Windows'], ['Mac OS', 'Mac'], ['Linux', 'Linux']];
 
-/** Names this device like "Firefox on Android", unless it has a name. */
-export async function labelDevice(iris: Iris): Promise<void> {
+/** Returns a name like "Firefox on Android". */
+export function browserName(): string {
   const find = (names: string[][]) => names.find(([mark = '']) => navigator.userAgent.includes(mark))?.[1];
   const [browser, system] = [find(BROWSERS) ?? t('device-browser'), find(SYSTEMS)];
+  return system === undefined ? browser : t('device-on', { browser, system });
+}
+
+/** Names this device after its browser, unless it has a name. */
+export async function labelDevice(iris: Iris): Promise<void> {
   const own = (await iris.devices.list()).find(({ current }) => current);
-  if (own && !own.label) await iris.devices.rename(own.device, system === undefined ? browser : t('device-on', { browser, system }));
+  if (own && !own.label) await iris.devices.rename(own.device, browserName());
 }

@@ -5,6 +5,7 @@ import type { DeviceKeys, EncryptionStatus, SendWaits, State } from '@iris/sdk';
 import type { App } from './app.js';
 import { harmless } from './hidden.js';
 import { directKey, type Chat } from './chat.js';
+import { NewDevices } from './new-devices.js';
 import { claimsOf } from './signin.js';
 import { announce, say } from './voice.js';
 import { isAlarm, withWarning, warningText, type Warning } from './warnings.js';
@@ -29,6 +30,7 @@ export class Keys {
     return status !== undefined && 'has_recovery_key' in status && status.has_recovery_key;
   });
   readonly asking = computed(() => this.devices.value?.filter(({ state, current }) => state === 'asks_for_approval' && !current) ?? []);
+  readonly newDevices: NewDevices;
 
   readonly #app: App;
   #linkKey: string | undefined;
@@ -39,6 +41,7 @@ export class Keys {
   constructor(app: App, linkKey: string | undefined) {
     this.#app = app;
     this.#linkKey = linkKey;
+    this.newDevices = new NewDevices(app);
     const { iris } = app;
     const changed = () => void (this.changed.value += 1);
     this.#recalled = app.profile.warnings(app.user).then((kept) => void (this.warnings.value = kept), console.error);
@@ -118,7 +121,9 @@ export class Keys {
   async readDevices(): Promise<void> {
     const read = ++this.#reads;
     const devices = await (this.isOn ? this.#app.iris.encryption.devices() : this.#sessions()).catch(() => undefined);
-    if (devices && read === this.#reads) this.devices.value = devices;
+    if (!devices || read !== this.#reads) return;
+    this.devices.value = devices;
+    await this.newDevices.begin();
   }
 
   /** Keeps the former state if there is no answer, as in a group that the user has left. */

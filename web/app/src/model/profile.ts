@@ -43,6 +43,8 @@ export interface Preferences {
   refusesPasswordWrap?: boolean;
   /** The ids of passkeys that have given this browser no wrapping key. */
   plainPasskeys?: string[];
+  /** The user's other devices of which the person knows that they have the keys. */
+  knownDevices?: string[];
   /** False for somebody who came from release 0.1, until they turn encryption on. Without it the SDK decides. */
   encrypts?: boolean;
   /** The person has declined the offer to turn encryption on. */

@@ -15,6 +15,8 @@ export interface OwnAccount {
   password: boolean;
   password_is_derived: boolean;
   passkeys: string[];
+  /** The labels of the passkeys that have one, by their ids. */
+  passkey_labels?: Record<string, string>;
   /** Null while the server is being upgraded. */
   recovery: RecoveryState | null;
   fresh_for_s: number;

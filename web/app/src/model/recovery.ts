@@ -4,6 +4,7 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import type { EncryptionStatus } from '@iris/sdk';
 import { ApiError, post } from './api.js';
 import type { App } from './app.js';
+import { browserName } from './device.js';
 import { displayName } from './directory.js';
 import { type Installation, KeyRing } from './key-ring.js';
 import { createPasskey, proveNewPasskey } from './passkeys.js';
@@ -209,6 +210,11 @@ export class Recovery {
     await this.#quietly(() => (proof ? this.#take(proof) : this.#ring.refresh()));
   }
 
+  async labelPasskey(id: string, label: string): Promise<void> {
+    await postFresh(this.#app.user, 'account/label-passkey', { id, label });
+    await this.refresh();
+  }
+
   async removePasskey(id: string): Promise<void> {
     await postFresh(this.#app.user, 'account/remove-passkey', { id });
     await this.#step(() => this.#ring.refresh(true).then(() => this.#complete()));
@@ -243,10 +249,19 @@ export class Recovery {
     const plain = proof.wrappingKey === undefined ? [...others, proof.credential] : others;
     if (plain.length !== plainPasskeys.length) await this.#app.prefer({ plainPasskeys: plain });
     await this.#ring.take(proof);
+    await this.#labelByUse(proof.credential).catch(() => undefined);
     if (!this.#app.keys.isOn) return;
     const status = await this.#status();
     this.#unapproved = status.status === 'ready' ? undefined : { proof, at: Date.now() };
     await this.#complete(status);
+  }
+
+  /** Labels a passkey that has just been used, unless it has a label. If that fails, its next use does it. */
+  async #labelByUse(id: string): Promise<void> {
+    const account = this.account.value;
+    if (!account?.passkeys.includes(id) || account.passkey_labels?.[id] !== undefined) return;
+    await post('account/label-passkey', { user: this.#app.user, id, label: t('credentials-passkey-used-in', { browser: browserName() }) });
+    await this.#ring.refresh();
   }
 
   /** Makes the key and the wraps that are missing, as far as the proofs in memory allow. */

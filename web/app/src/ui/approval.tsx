@@ -133,8 +133,7 @@ export function ApprovalNotice({ app }: { app: App }) {
 export function Approve({ app, close }: { app: App; close: () => void }) {
   const attempts = useAttempts();
   const approve = async (code: string) => {
-    await app.iris.encryption.approve(code);
-    await app.keys.readDevices();
+    await app.keys.newDevices.approve(code);
     close();
     say(APPROVED);
   };

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
+import { harmless } from '../model/hidden.js';
 import { hasPasskeys } from '../model/passkeys.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -22,6 +23,7 @@ export function Credentials({ app }: { app: App }) {
   const { recovery } = app;
   const account = recovery.account.value;
   const [removal, setRemoval] = useState<{ id: string; canReplaceKey: boolean }>();
+  const [labelled, setLabelled] = useState<string>();
   const { problem, attempt } = useAttempts();
   useEffect(() => attempt(() => recovery.refresh()), []);
   const remove = async (id: string) => setRemoval({ id, canReplaceKey: await prepare(app) });
@@ -34,8 +36,9 @@ export function Credentials({ app }: { app: App }) {
         <div key={id} class="setting">
           <span class="setting-text">
             <span>{t('credentials-passkey', { number: at + 1 })}</span>
-            <small>{id.slice(0, 8)}</small>
+            <small>{harmless(account.passkey_labels?.[id] ?? id.slice(0, 8))}</small>
           </span>
+          <IconButton icon="compose" label={t('credentials-label-passkey', { number: at + 1 })} onClick={() => setLabelled(id)} />
           <IconButton icon="trash" label={t('credentials-remove-passkey', { number: at + 1 })} onClick={() => attempt(() => remove(id))} />
         </div>
       ))}
@@ -46,6 +49,7 @@ export function Credentials({ app }: { app: App }) {
       )}
       <PasswordButton app={app} />
       <Problem text={problem} />
+      {labelled !== undefined && <PasskeyLabel app={app} id={labelled} close={() => setLabelled(undefined)} />}
       {removal && <Removal app={app} {...removal} close={() => setRemoval(undefined)} />}
     </section>
   );
@@ -108,6 +112,23 @@ export function NewPassword({ app, canReplaceKey, close }: ChangeProps) {
         {canReplaceKey && <Leak app={app} label={t('credentials-somebody-else-may-know')} on={hasLeaked} set={setLeaked} />}
         <button type="submit" class="button">
           {t('use-this-password')}
+        </button>
+      </Form>
+    </FormDialog>
+  );
+}
+
+function PasskeyLabel({ app, id, close }: { app: App; id: string; close: () => void }) {
+  const save = (label: string) => app.recovery.labelPasskey(id, label).then(close);
+  return (
+    <FormDialog title={t('credentials-passkey-label')} close={close}>
+      <Form attempts={useAttempts()} submit={(value) => save(value('label'))}>
+        <label>
+          {t('credentials-passkey-label-hint')}
+          <input class="field" name="label" required autofocus autocomplete="off" maxLength={64} defaultValue={app.recovery.account.value?.passkey_labels?.[id]} />
+        </label>
+        <button type="submit" class="button">
+          {t('save')}
         </button>
       </Form>
     </FormDialog>

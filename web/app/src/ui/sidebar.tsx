@@ -15,6 +15,7 @@ import { ConsoleLink, InviteLink } from './administration.js';
 import { BusyBanner } from './busy.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { MoveOffer } from './moved.js';
+import { NewDeviceNotice } from './new-device.js';
 import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
@@ -58,6 +59,7 @@ export function Sidebar({ app }: { app: App }) {
       </label>
       <Banner app={app} />
       {!app.open.value && <BusyBanner app={app} />}
+      <NewDeviceNotice app={app} />
       <MoveOffer app={app} />
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />

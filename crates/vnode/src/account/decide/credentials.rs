@@ -76,6 +76,14 @@ impl Deciding<'_> {
                     Ok(())
                 }
             }
+            CredentialChange::LabelPasskey { id, label } => {
+                let passkey = self.active_account()?.credentials.iter_mut().find(|one| has_id(one, &id));
+                // Another device may just have removed it.
+                let Some(Credential::Passkey(passkey)) = passkey else { return Ok(()) };
+                passkey.label = Some(label);
+                self.store_account();
+                Ok(())
+            }
             _ => Ok(()), // The call is repeated.
         }
     }

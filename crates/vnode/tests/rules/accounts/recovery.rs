@@ -30,8 +30,12 @@ fn change_recovery(change: RecoveryChange) -> AccountCall {
 fn with_wraps() -> Anna {
     let mut anna = Anna::new();
     anna.call(AccountCall::ConvertPassword { from: hash(9), to: hash(1) }).unwrap();
-    let passkey =
-        Passkey { id: PASSKEY.into(), algorithm: PasskeyAlgorithm::EdDsa, public_key: "key".into() };
+    let passkey = Passkey {
+        id: PASSKEY.into(),
+        algorithm: PasskeyAlgorithm::EdDsa,
+        public_key: "key".into(),
+        label: None,
+    };
     anna.call(change_credentials(CredentialChange::AddPasskey(passkey))).unwrap();
     let wraps = vec![wrap(PASSWORD, b"one"), wrap(PASSKEY, b"two")];
     let key = Some(RecoveryKeyState::Unwritten);

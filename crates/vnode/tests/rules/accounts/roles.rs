@@ -30,7 +30,12 @@ fn new_password() -> AccountCall {
 
 fn add_passkey(id: u8) -> AccountCall {
     let (id, public_key) = (Bytes::from(vec![id]), Bytes::from_static(b"key"));
-    change(CredentialChange::AddPasskey(Passkey { id, algorithm: PasskeyAlgorithm::EdDsa, public_key }))
+    change(CredentialChange::AddPasskey(Passkey {
+        id,
+        algorithm: PasskeyAlgorithm::EdDsa,
+        public_key,
+        label: None,
+    }))
 }
 
 fn remove_passkey(id: u8) -> AccountCall {
