@@ -16,13 +16,13 @@ use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountCall, Credential, PasswordHash};
 use serde::Deserialize;
 
-use crate::password_salt::{self, NameSalt};
+use crate::name_salt::NameSalt;
 use crate::passwords::{Password, SignInSecret};
 use crate::problem::Problem;
 use crate::request::{self, Request};
 use crate::service::Service;
 use crate::sign_in::read_credentials;
-use crate::{password_rules, recovery};
+use crate::{password_rules, password_salt, recovery};
 
 /// The fields of a request that stand for a password.
 #[derive(Deserialize)]

@@ -11,11 +11,11 @@ use axum::Json;
 use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_server_files::random;
 use iris_types::{Format, UserId};
-use iris_vnode::account::{HandleKey, PasswordHash};
+use iris_vnode::account::HandleKey;
 use serde::{Deserialize, Serialize};
 
+use crate::name_salt::NameSalt;
 use crate::problem::Problem;
 use crate::request::{self, Body};
 use crate::service::Service;
@@ -23,13 +23,6 @@ use crate::{password_check, user_handle};
 
 /// The first format in which a password may be salted. Edges of 0.3 could not check it for a client that sends the password itself.
 const SALTED_PASSWORDS: Format = Format(3);
-/// Length of a [`NameSalt`]. The other 4 bytes of a hash's salt are new with each password, so that two hashes never agree.
-const NAME_SALT_BYTES: usize = 12; // layout
-
-/// The salt of a user name.
-#[derive(Clone, Copy, Default, Deserialize)]
-#[serde(try_from = "String")]
-pub(crate) struct NameSalt(pub(crate) [u8; NAME_SALT_BYTES]);
 
 #[derive(Deserialize)]
 pub(crate) struct SaltBody {
@@ -42,36 +35,6 @@ pub(crate) struct Salts {
     salt: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     name_salt: Option<String>,
-}
-
-impl NameSalt {
-    pub(crate) fn of(hash: &PasswordHash) -> Self {
-        Self::beginning(&hash.salt)
-    }
-
-    /// Returns the salt for the hash of a new password.
-    pub(crate) fn for_hash(self) -> Result<[u8; 16], Problem> {
-        Ok(self.before(*random().map_err(Problem::internal)?))
-    }
-
-    fn beginning(salt: &[u8; 16]) -> Self {
-        Self(std::array::from_fn(|at| salt[at]))
-    }
-
-    /// Returns `salt` with this as its beginning.
-    fn before(self, mut salt: [u8; 16]) -> [u8; 16] {
-        salt[..NAME_SALT_BYTES].copy_from_slice(&self.0);
-        salt
-    }
-}
-
-impl TryFrom<String> for NameSalt {
-    type Error = &'static str;
-
-    fn try_from(text: String) -> Result<Self, Self::Error> {
-        let bytes = BASE64.decode(text).ok().and_then(|bytes| bytes.try_into().ok());
-        bytes.map(Self).ok_or("no salt of a name")
-    }
 }
 
 /// Returns `true` once passwords may be salted.

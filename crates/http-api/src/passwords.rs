@@ -21,7 +21,7 @@ use tokio::sync::oneshot;
 use unicode_normalization::UnicodeNormalization as _;
 use zeroize::Zeroizing;
 
-use crate::password_salt::NameSalt;
+use crate::name_salt::NameSalt;
 use crate::problem::Problem;
 
 /// Niceness that is added for the threads. On a busy machine each gets about a tenth of the time of one that serves clients.

@@ -14,10 +14,10 @@ use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
 
 use crate::calls::Calls;
 use crate::directory::Unconverted;
+use crate::handle_keys::HandleKeys;
 use crate::host::{Overview, TokenSecrets};
 use crate::passwords::Hasher;
 use crate::provider::Provider;
-use crate::user_handle::HandleKeys;
 
 pub(crate) struct Service {
     pub(crate) calls: Calls,

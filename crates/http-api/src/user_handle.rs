@@ -9,7 +9,7 @@
 //!
 //! A user always gets the same handle, so a new passkey replaces an ended one in the authenticator.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aws_lc_rs::key_wrap::{AES_256, AesKek, KeyWrap as _};
 use axum::Json;
@@ -34,14 +34,6 @@ use crate::{sessions, sign_in};
 const HANDLE_BYTES: usize = 64;
 const PACKED_BYTES: usize = NAME_BYTES_MAX / 8 * 7;
 
-/// An edge's copy of the keys. There are several only if edges have made the first at the same time.
-#[derive(Default)]
-pub(crate) struct HandleKeys {
-    known: Mutex<Vec<HandleKey>>,
-    /// Requests wait at this lock while one of them may make the first key.
-    making: tokio::sync::Mutex<()>,
-}
-
 #[derive(Deserialize)]
 pub(crate) struct LinkBody {
     link: Option<String>,
@@ -61,20 +53,6 @@ pub(crate) struct Handle {
 #[derive(Serialize)]
 pub(crate) struct HandleOwner {
     user: String,
-}
-
-impl HandleKeys {
-    pub(crate) fn remember(&self, keys: &[HandleKey]) {
-        *self.known.lock().unwrap_or_else(PoisonError::into_inner) = keys.to_vec();
-    }
-
-    pub(crate) fn first(&self) -> Option<HandleKey> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner).first().copied()
-    }
-
-    fn decrypt(&self, handle: &[u8]) -> Option<UserId> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner).iter().find_map(|key| decrypt(key, handle))
-    }
 }
 
 /// Tells the holder of a link or of a session the handle for a new passkey.
@@ -116,7 +94,9 @@ pub(crate) async fn user(
 
 /// Returns the user of a handle. That of a passkey from release 0.2 is the user name.
 async fn user_of(service: &Service, handle: &[u8]) -> Result<Option<UserId>, Problem> {
-    if let Some(user) = UserId::from_bytes(handle).ok().or_else(|| service.handles.decrypt(handle)) {
+    if let Some(user) =
+        UserId::from_bytes(handle).ok().or_else(|| service.handles.find(|key| decrypt(key, handle)))
+    {
         return Ok(Some(user));
     }
     // The key may be newer than this edge's copy.

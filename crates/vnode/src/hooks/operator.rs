@@ -1,11 +1,10 @@
 //! The calls with which operators read, remove and take over the webhooks of a group, whoever its members are.
 
 use iris_types::hook::{HookChange, notice_author};
-use iris_types::{ConversationId, ErrorCode, HookName, MessageId, Timestamp, UserId};
+use iris_types::{ConversationId, ErrorCode, GroupTitle, HookName, MessageId, Timestamp, UserId};
 
 use super::{hash_of, record, revoke};
 use crate::ChunkNumber;
-use crate::account::AccountAnswer;
 use crate::change_group::Decision;
 use crate::conversation::{Author, Conversation};
 use crate::events::Event;
@@ -57,7 +56,7 @@ impl HookCall {
 ///
 /// # Errors
 /// [`ErrorCode::UnknownConversation`].
-pub fn details(conversation: &Conversation) -> Result<AccountAnswer, ErrorCode> {
+pub fn details(conversation: &Conversation) -> Result<(GroupTitle, Vec<HookDetails>), ErrorCode> {
     let group = conversation.group().ok_or(ErrorCode::UnknownConversation)?;
     let of = |StoredHook { hook, tenure, .. }: &StoredHook| HookDetails {
         name: hook.name.clone(),
@@ -66,7 +65,7 @@ pub fn details(conversation: &Conversation) -> Result<AccountAnswer, ErrorCode> 
         tenure: *tenure,
     };
     let hooks = group.info.hooks.iter().filter(|_| group.joined > 0).map(of).collect();
-    Ok(AccountAnswer::Hooks { title: group.info.title.clone(), hooks })
+    Ok((group.info.title.clone(), hooks))
 }
 
 /// Removes a webhook, and tells the members in the name of the author of notices.

@@ -3,6 +3,7 @@
 use iris_types::Target;
 use iris_types::hook::notice_author;
 use iris_types::request::Answer;
+use iris_vnode::account::AccountAnswer;
 use iris_vnode::change_group::Decision;
 use iris_vnode::hooks::{self, HookAction, HookCall};
 use iris_vnode::send_message::DedupLookup;
@@ -45,9 +46,9 @@ pub(crate) fn run_hook_call(
     };
     match action {
         HookAction::Read => match hooks::details(conversation) {
-            Ok(details) => {
+            Ok((title, hooks)) => {
                 let Some(id) = cx.relays.run_for(reply_to) else { return }; // The answer to the same command waits for a commit.
-                let answer = AdminAnswer::Account(Box::new(details));
+                let answer = AdminAnswer::Account(Box::new(AccountAnswer::Hooks { title, hooks }));
                 after_commit(cx, conversation.last_change, Effect::Admin { id, answer });
             }
             Err(code) => refuse_by_state(cx, caller, code, conversation.last_change),
