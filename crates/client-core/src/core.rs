@@ -139,6 +139,13 @@ impl ClientCore {
         self
     }
 
+    /// With `true`, a message whose chosen id is too old gets a new one if the history proves that it has never arrived.
+    #[must_use]
+    pub const fn with_renewed_ids(mut self, renews: bool) -> Self {
+        self.outbox.renews_given_ids = renews;
+        self
+    }
+
     /// Starts the login, after the driver has opened a connection. `token` is the JWT that authenticates the user.
     pub fn connected(&mut self, token: Bytes, now: Now) {
         let mut nonce = [0; NONCE_BYTES];

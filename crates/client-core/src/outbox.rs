@@ -57,6 +57,8 @@ pub(crate) struct Outbox {
     /// Settled messages whose result the application has not processed.
     unprocessed: BTreeSet<MessageNumber>,
     last_number: MessageNumber,
+    /// `true` if an id that the application has chosen is replaced, too, when it is too old and was never committed.
+    pub(crate) renews_given_ids: bool,
 }
 
 #[derive(Debug)]

@@ -322,6 +322,22 @@ fn send_in_doubt_beyond_the_dedup_window_happens_once() {
 }
 
 #[test]
+fn too_old_id_of_the_application_is_renewed_on_request_and_its_copies_make_one_message() {
+    for copies in [1, 2] {
+        let (mut world, alice) = connected();
+        world.devices[alice].renews_ids = true;
+        world.restart(alice);
+        let id = MessageId::from_parts(Timestamp(START - 8 * DAY_MS), [1; 10]);
+        for _ in 0..copies {
+            world.send(alice, NewMessage { id: Some(id), ..message("bob", "hello") });
+        }
+        world.settle();
+        assert_eq!(texts(&world), ["hello"]);
+        assert!(matches!(world.devices[alice].outcomes().last(), Some((_, Outcome::Sent { .. }))));
+    }
+}
+
+#[test]
 fn send_with_a_too_old_id_of_the_application_fails() {
     let (mut world, alice) = connected();
     let id = MessageId::from_parts(Timestamp(START - 8 * DAY_MS), [1; 10]);

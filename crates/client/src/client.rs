@@ -52,6 +52,7 @@ pub struct ClientBuilder {
     fetches_history: bool,
     keeps_alarms: bool,
     read_attempts: Option<u32>,
+    renews_ids: bool,
 }
 
 impl ClientBuilder {
@@ -112,6 +113,14 @@ impl ClientBuilder {
         self
     }
 
+    /// With `true`, a message whose [chosen id](crate::NewMessage::id) has become too old is sent under a new one, if it is certain
+    /// that it has never arrived. Recognise its result by its `reference`, and never send its former id again. Without this call,
+    /// such a message fails with `id_too_old`.
+    pub const fn renew_ids(mut self, renews: bool) -> Self {
+        self.renews_ids = renews;
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
@@ -127,6 +136,7 @@ impl ClientBuilder {
             fetches_history,
             keeps_alarms,
             read_attempts,
+            renews_ids,
         } = self;
         let server_url = crate::hooks::server_url(&options.server).into();
         let opening = move || {
@@ -158,7 +168,8 @@ impl ClientBuilder {
                 Some(is_on) => core.with_strict(is_on),
                 None => core,
             };
-            let mut core = core.with_timeline().with_read_attempts(read_attempts);
+            let mut core =
+                core.with_timeline().with_read_attempts(read_attempts).with_renewed_ids(renews_ids);
             core.fetch_all_history(fetches_history);
             Ok::<_, ClientError>((connector, database, transfers, core, mode))
         };
@@ -195,6 +206,7 @@ impl Client {
             fetches_history: false,
             keeps_alarms: false,
             read_attempts: None,
+            renews_ids: false,
         }
     }
 

@@ -73,8 +73,10 @@ impl Gateway {
         let socket = tokio::net::TcpListener::from_std(socket)?;
         let user = options.user.clone();
         let codec = EventCodec::new(user.clone(), options.device.clone());
-        let builder =
-            Client::builder(options).start_encrypting(true).read_attempts(GATEWAY_READ_ATTEMPTS_MAX);
+        let builder = Client::builder(options)
+            .start_encrypting(true)
+            .read_attempts(GATEWAY_READ_ATTEMPTS_MAX)
+            .renew_ids(true);
         let (client, events) = builder.keep_alarms(true).connect().await?;
         let (inputs, queue) = mpsc::channel(QUERIES_MAX);
         let device = Arc::new(Device::new(inputs));

@@ -159,6 +159,10 @@ impl Intake {
         if let Some(number) = reference.as_ref().and_then(Value::as_u64) {
             return self.device.answer(number, name, fields);
         }
+        // Callers know a message by its first id.
+        if let Some(first_id) = reference.filter(|it| fields["id"].is_string() && *it != fields["id"]) {
+            fields["sent_id"] = std::mem::replace(&mut fields["id"], first_id);
+        }
         let status = &self.device.status;
         match name {
             "ready" => {

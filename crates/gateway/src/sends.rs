@@ -1,7 +1,8 @@
 //! Sends messages for callers, each once however often its request is repeated.
 //!
 //! A request gets its message id in a commit before the client sees it. After a crash the same id may enter the outbox a second
-//! time, and the server then gives its first answer again.
+//! time, and the server then gives its first answer again. The id is also the message's reference, because the client replaces an
+//! id that has become too old in the outbox.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -124,7 +125,11 @@ impl Sends {
             return Ok((id, SendState::Settled(answer)));
         }
         if !row.is_in_outbox {
-            let message = NewMessage { id: Some(id), ..message };
+            let message = NewMessage {
+                id: Some(id),
+                reference: Some(iris_client_json::reference_bytes(&id.to_string().into())),
+                ..message
+            };
             let store = || async { self.client.send(message).await.map(drop) };
             waiter.awaited.stored.get_or_try_init(store).await?;
         }

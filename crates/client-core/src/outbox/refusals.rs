@@ -67,7 +67,7 @@ impl Outbox {
     }
 
     /// Gives a message a new id, because a search of the history has proved that it was not committed. Returns `false`
-    /// if the application has chosen the id: then the message keeps it, and has to fail.
+    /// if the application has chosen the id and it cannot be renewed: then the message has to fail.
     pub(crate) fn not_committed(
         &mut self,
         number: MessageNumber,
@@ -75,7 +75,10 @@ impl Outbox {
         outputs: &mut TurnOutputs,
     ) -> bool {
         let Some(pending) = self.sends.get(&number) else { return true }; // The inbox has settled the message.
-        if pending.unsent.id_given {
+        // Copies that the application has sent under one id would become several messages.
+        let has_copies =
+            || self.sends.values().filter(|other| other.unsent.id == pending.unsent.id).count() > 1;
+        if pending.unsent.id_given && (!self.renews_given_ids || has_copies()) {
             return false;
         }
         if pending.state == State::LookedUp {

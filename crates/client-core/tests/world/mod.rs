@@ -75,6 +75,7 @@ pub(crate) struct Device {
     pub(crate) has_timeline: bool,
     /// Number of attempts for a read. A change takes effect at the next start.
     pub(crate) read_attempts: Option<u32>,
+    pub(crate) renews_ids: bool,
     /// `true` if the device stores its alarms. A change takes effect at the next start.
     pub(crate) keeps_alarms: bool,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
@@ -178,6 +179,7 @@ impl World {
             waits_for_old_clients: false,
             has_timeline: self.has_timelines,
             read_attempts: None,
+            renews_ids: false,
             keeps_alarms: false,
             invitation: None,
             reports_events: true,
@@ -253,7 +255,8 @@ impl World {
         device.session = None;
         device.connect_at = None;
         device.is_off = false;
-        device.core = device.start(seed).with_read_attempts(device.read_attempts);
+        device.core =
+            device.start(seed).with_read_attempts(device.read_attempts).with_renewed_ids(device.renews_ids);
     }
 
     pub(crate) fn disconnect(&mut self, at: usize) {

@@ -47,6 +47,9 @@ struct QuotedMessage {
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 struct MessageState {
     id: String,
+    /// The id that the message has in its conversation, if it has waited so long that it has got a new one. Replies name this id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sent_id: Option<String>,
     /// `sent`, `waiting` or `failed`.
     #[serde(default)]
     #[schema(required)]
