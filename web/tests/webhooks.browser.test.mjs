@@ -47,6 +47,15 @@ test('an admin adds a webhook, and members see its notices under their label', L
   await alice.click('.dialog .button-danger');
   await alice.locator('.webhook-list').waitFor({ state: 'detached' });
   assert.equal(await post(url, 'too late'), 404);
+
+  assert.equal(await bob.getByRole('button', { name: 'Delete this notice' }).count(), 0);
+  if (process.env.IRIS_SCREENSHOTS) await alice.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/notice.png` });
+  await alice.getByRole('button', { name: 'Delete this notice' }).click();
+  await alice.click('.dialog .button-danger');
+  await bob.bringToFront();
+  await notice.waitFor({ state: 'detached' });
+  await bob.waitForSelector('.bubble-deleted');
+  if (process.env.IRIS_SCREENSHOTS) await bob.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/notice-deleted.png` });
   browser.assertNoErrors();
   await profile.close();
 });

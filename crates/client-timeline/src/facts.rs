@@ -17,6 +17,8 @@ use super::table::Transaction;
 pub struct TargetFacts {
     pub seq: Seq,
     pub is_deleted: bool,
+    /// `true` for the notice of a webhook, which can only be deleted.
+    pub is_notice: bool,
     pub edits: Vec<(Seq, MessageId)>,
     /// Greatest version of an edit, 0 if there is none.
     pub edit_version: u64,
@@ -96,13 +98,14 @@ impl Transaction<'_> {
             None => return Ok(None),
         };
         let message =
-            self.message(ITEM, name, seq).filter(|it| it.takes_relations() && !it.has_expired(self.now));
+            self.message(ITEM, name, seq).filter(|it| it.takes_deletion() && !it.has_expired(self.now));
         let edits = &named.relations.edits;
         let own = named.relations.reactions.iter().find(|reaction| reaction.by == *self.me);
         let version = |revision: &Revision| revision.version;
         Ok(message.map(|message| TargetFacts {
             seq,
             is_deleted: message.is_deleted(),
+            is_notice: message.entry.body.is_notice(),
             edits: edits.iter().filter(|edit| edit.base == base).map(|edit| (edit.seq, edit.id)).collect(),
             edit_version: edits.iter().map(version).max().unwrap_or(0),
             has_doubtful_edit: edits.last().is_some_and(|edit| edit.is_doubtful),

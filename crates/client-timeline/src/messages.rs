@@ -336,7 +336,7 @@ impl Transaction<'_> {
         stored: Option<&Message>,
     ) {
         if let Some(message) = &message {
-            if !message.takes_relations() {
+            if !message.takes_deletion() {
                 return self.put_item(name, message, stored);
             }
             named.relations.confirm_deletions((self.head.base, message.entry.seq));

@@ -151,6 +151,11 @@ impl Message {
         !is_change && !matches!(structured(&self.entry.body), Some(Content::Timer { .. }))
     }
 
+    /// Returns `true` if the message can be deleted. A notice can, although it takes no other relation.
+    pub(super) fn takes_deletion(&self) -> bool {
+        self.takes_relations() || self.entry.body.is_notice()
+    }
+
     /// Returns this message after another arrival of it. The server cannot take back or shorten what the device has.
     pub(super) fn merged(mut self, other: Self, is_recheck: bool) -> Self {
         let known = Legibility::of(&self.entry.body);

@@ -4,10 +4,11 @@
 use serde_json::{Value, json};
 
 use crate::bots::World;
+use crate::encryption::{group, start, synced};
 use crate::hooks::{add_hook, post};
 use crate::support::api::Api;
 use crate::support::findings::advice;
-use crate::support::{Chat, iris, run};
+use crate::support::{Chat, DevServer, iris, run};
 
 /// A server on which the administrator dave has added the webhooks "CI" and "Alerts" to a group of alice, and has made two API keys.
 struct Office {
@@ -116,4 +117,29 @@ fn suspension_ends_secrets_on_request_and_the_console_names_what_it_cannot_find(
     }
     assert!(office.said("admin suspend --user dave --end-secrets").contains("secrets ended: 4"));
     assert_eq!(office.working(), [false; 4]);
+}
+
+#[test]
+fn only_an_admin_deletes_a_notice_which_then_leaves_the_server() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let [mut alice, mut bob] = ["alice", "bob"].map(|user| synced(start(&server, user, "d")));
+    let tea = group(&mut alice, &["bob"]);
+    let url = add_hook(&mut alice, &tea, "CI");
+    assert_eq!(post(&server, &url, r#"{"text": "The door code is 4711"}"#).body, "ok");
+    let notice = bob.wait_for("notice");
+    alice.wait_for("notice");
+    let message = json!({"from": "+webhook", "id": notice["id"]});
+    let has_text = |chat: &mut Chat| {
+        let from = chat.seen.len();
+        chat.ask("history", json!({"group": tea["group"], "limit": 100}), "history_end");
+        chat.seen[from..].iter().any(|event| event.to_string().contains("door code"))
+    };
+    let reaction = json!({"group": tea["group"], "message": message, "emoji": ["👍"]});
+    assert_eq!(alice.ask("react", reaction, "error")["name"], "unknown_message");
+    let deletion = json!({"group": tea["group"], "message": message});
+    assert_eq!(bob.ask("delete", deletion.clone(), "error")["name"], "not_allowed");
+    assert!(has_text(&mut bob));
+    alice.ask("delete", deletion, "sent");
+    assert!(!has_text(&mut bob));
 }

@@ -51,7 +51,8 @@ impl RemovalTarget {
     /// Returns the target if `row`, the message at the seq of `name`, also has its id. After a restore it may not.
     #[must_use]
     pub fn of(name: RemovedMessage, row: &MessageRow) -> Option<Self> {
-        let is_group_change = row.body.kind() == BodyKind::CHANGE && row.body.as_stub().is_none();
+        let is_group_change =
+            row.body.kind() == BodyKind::CHANGE && row.body.as_stub().is_none() && !row.body.is_notice();
         (row.id == name.id).then(|| Self {
             name,
             author: row.author.clone(),
@@ -82,7 +83,7 @@ impl RemovalTarget {
 }
 
 /// Checks that `sender` may remove `targets`. Nobody removes a change of a group, and only admins remove the messages
-/// of others. Nobody removes a message below their floor.
+/// of others, and notices. Nobody removes a message below their floor.
 #[inline]
 pub(crate) fn check_removes(
     conversation: &Conversation,

@@ -170,7 +170,7 @@ impl ClientCore {
                 // It has to last, because it explains the stubs.
                 attributes.expires_at = None;
             }
-            _ if facts.is_deleted => return Err(ContentError::UnknownMessage.into()),
+            _ if facts.is_deleted || facts.is_notice => return Err(ContentError::UnknownMessage.into()),
             Content::Edit { .. } if name.from != self.config.user => {
                 return Err(Incomplete::Failed(ErrorCode::NotAllowed.into()));
             }

@@ -2,6 +2,7 @@
 
 webhooks = Webhooks
 webhook-label = Webhook · nicht Ende-zu-Ende-verschlüsselt
+webhook-delete-notice = Diese Meldung löschen
 webhook-author = Webhook { $webhook }
 webhook-line = Webhook { $webhook }: { $text }
 webhook-added-line = { $name } hat den Webhook „{ $webhook }“ hinzugefügt

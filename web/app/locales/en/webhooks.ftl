@@ -2,6 +2,7 @@
 
 webhooks = Webhooks
 webhook-label = webhook · not end-to-end encrypted
+webhook-delete-notice = Delete this notice
 webhook-author = Webhook { $webhook }
 webhook-line = Webhook { $webhook }: { $text }
 webhook-added-line = { $name } added the webhook “{ $webhook }”

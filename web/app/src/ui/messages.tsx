@@ -83,7 +83,7 @@ export const Row = memo(
           </div>
         )}
         {item.type === 'notice' ? (
-          <WebhookNotice item={item} />
+          <WebhookNotice app={app} chat={chat} item={item} />
         ) : isLine(item) ? (
           <div class="change" data-key={item.key} data-seq={item.seq} title={item.type === 'lost' ? undefined : fullTime(item.sent_at)}>
             {item.type === 'timer' && <Icon name="timer" size={14} />}

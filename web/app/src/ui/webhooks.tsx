@@ -3,19 +3,23 @@
 import type { Item, Webhook } from '@iris/sdk';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { copy } from '../model/actions.js';
+import { canSendRich, copy } from '../model/actions.js';
 import type { App } from '../model/app.js';
+import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { fullTime, timeOfDay } from '../model/format.js';
 import { harmless } from '../model/hidden.js';
-import { say } from '../model/voice.js';
+import { announce, say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { CancelButton, Confirm, Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
+import { IconButton } from './parts.js';
 import { PlainText } from './rich-text.js';
 
 /** A notice. It has a frame and a label of its own, so that nobody takes it for the message of a member. */
-export function WebhookNotice({ item }: { item: Extract<Item, { type: 'notice' }> }): JSX.Element {
+export function WebhookNotice({ app, chat, item }: { app: App; chat: Chat; item: Extract<Item, { type: 'notice' }> }): JSX.Element {
+  const [isDeleting, setDeleting] = useState(false);
+  const remove = (): Promise<void> => app.iris.delete(chat.with, item).then(() => announce(t('message-deleted-by-you')));
   return (
     <div class="webhook-notice" data-key={item.key} data-seq={item.seq}>
       <span class="webhook-label">
@@ -25,6 +29,10 @@ export function WebhookNotice({ item }: { item: Extract<Item, { type: 'notice' }
       <span class="bubble-meta" title={fullTime(item.sent_at)}>
         {timeOfDay(item.sent_at)}
       </span>
+      {chat.isAdmin && canSendRich(app, chat) && <IconButton icon="trash" label={t('webhook-delete-notice')} onClick={() => setDeleting(true)} />}
+      {isDeleting && (
+        <Confirm title={t('delete-title')} text={t('delete-as-admin', { name: harmless(item.webhook) })} verb={t('menu-delete')} work={remove} close={() => setDeleting(false)} />
+      )}
     </div>
   );
 }
