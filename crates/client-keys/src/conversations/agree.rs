@@ -92,11 +92,13 @@ impl Conversation {
         let terms = self.admissions.as_ref().and_then(|it| it.users.get(user)).copied().unwrap_or_default();
         let has_box = self.box_key(w, user, terms).is_some() && !is_planted(Bug::HistoryNotBoxed);
         let bounds = self.granted_from(&self.floors, user, terms).zip(agreement.below);
-        let Some((from, below)) = bounds.filter(|_| has_box && !agreement.is_gathered) else { return Ok(()) };
+        let Some((from, below)) = bounds.filter(|_| has_box && !agreement.is_gathered) else {
+            return Ok(()); // The user gets the root keys by request, or they are gathered already.
+        };
         let found = &mut agreement.found;
         while found.len() < HISTORY_BOXES_MAX * BOX_EARLIER_ROOT_KEYS_MAX {
             let named = KeyEventNumber(found.keys().next().unwrap_or(&below).0.saturating_sub(1));
-            let Some(root) = self.earlier_root(w, from, named)? else { break };
+            let Some(root) = self.earlier_root(w, from, named)? else { break }; // The user has no earlier one.
             found.insert(root.key_event(), root);
         }
         let known = found.iter().filter(|(_, root)| self.known_roots.has(root) && !self.has_followed(root));

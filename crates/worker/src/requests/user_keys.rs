@@ -245,10 +245,7 @@ fn decide(
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
         Ok(mut decision) => {
-            let is_reset =
-                matches!(request, KeyRequest::AppendDeviceList(it) if it.begins_identity && it.after > 0);
-            // A repeated request has no events.
-            if is_reset && !decision.events.is_empty() && cx.format >= Format::RESET_TIMES {
+            if has_reset(request, &decision) && cx.format >= Format::RESET_TIMES {
                 decision.events.extend(user_keys::skip_receipts(state, user, cx.clocks.now, chunk));
             }
             Ok(decision)
@@ -280,6 +277,12 @@ fn decide(
         Err(refusal) => refuse(cx, caller, refusal, after),
     }
     None
+}
+
+/// Returns `true` if a request has replaced the user's identity. A repeated one has no events.
+fn has_reset(request: &KeyRequest, decision: &user_keys::Decision) -> bool {
+    matches!(request, KeyRequest::AppendDeviceList(append) if append.begins_identity && append.after > 0)
+        && !decision.events.is_empty()
 }
 
 /// Removes the rows of an erased user that were read, and returns the next ones to read. Answers the call at the end.

@@ -30,7 +30,7 @@ impl World {
     /// Checks that the boxes for a user have each root key that the agreeing device has had, from the user's `since` on.
     pub(super) fn check_agreement(&mut self, index: usize, with: &Target, user: &UserId) {
         let conversation = with.conversation(&self.devices[index].user);
-        let Some((event, thief)) = self.reader_of_boxes(index, conversation, user) else { return };
+        let Some((event, thief)) = self.reader_of_boxes(index, conversation, user) else { return }; // Nothing is promised.
         let scenario = &self.encryption;
         let since = event.admissions().and_then(|admissions| admissions.users.get(user)?.since);
         let floor = event.admissions_before(&scenario.wire).and_then(|it| it.users.get(user)?.since);
