@@ -9,7 +9,7 @@ const LOOK_MS = 200;
 
 /**
  * A message and a reset each name the people who were members at the time. The `parts` of a message are its quote, file,
- * formatting, reactions and marks. A message may also have `isDeleted`, `isVoiceNote` and `endsAtS`. Everybody sees a chat's `lines`.
+ * formatting, reactions and marks. A message may also have `isDeleted`, `isMarked`, `isVoiceNote` and `endsAtS`. Everybody sees a chat's `lines`.
  */
 const chats = [];
 
@@ -47,7 +47,7 @@ export function faultsOf(screen, chat, { person, aheadS }) {
   const parts = messages.flatMap(({ text, parts }) => parts.map((part) => `${text} has ${part}`));
   const counts = { deleted: all.filter(({ isDeleted }) => isDeleted).length, voiceNotes: all.filter(({ isVoiceNote }) => isVoiceNote).length };
   const texts = messages.map(({ text }) => text);
-  const marked = messages.filter(({ device }) => device.isLost).map(({ text }) => text);
+  const marked = messages.filter(({ isMarked }) => isMarked).map(({ text }) => text);
   const resets = chat.resets.filter(({ readers }) => readers.includes(person)).map(({ of }) => `${of === person ? 'Your' : `${of.name}’s`} keys have changed`);
   const reasons = [...resets, ...chat.lines];
   const lines = screen.lines.map((line) => /^\S+ keys have changed/.exec(line)?.[0] ?? line);

@@ -306,7 +306,7 @@ day('Wednesday: Erin pastes and drops files, Bob reports and blocks Grace, Carol
 
 day('Thursday: Dave loses his only phone, and Bob starts, searches and writes while the server is down', async () => {
   const [lost] = dave.devices;
-  await dropIn(dave, everybody, 'I am on the train.');
+  const last = await dropIn(dave, everybody, 'I am on the train.');
   await dropDevice(lost);
   await dropIn(erin, project, 'Written while Dave has no phone.');
   const phone = await addDevice(dave, 'new phone', PHONE);
@@ -315,10 +315,12 @@ day('Thursday: Dave loses his only phone, and Bob starts, searches and writes wh
     await phone.press('Devices');
     const other = phone.page.locator('.device', { hasNotText: 'This browser' });
     await other.getByLabel(/^Revoke /).click();
+    await phone.page.getByLabel('When did you last have it for sure?').selectOption('A day ago');
     await phone.picture('removing the lost phone');
     await phone.page.getByRole('button', { name: 'Revoke as lost or stolen' }).click();
     await other.waitFor({ state: 'detached' });
-    lost.isLost = true;
+    // His messages of Monday and Tuesday get no mark.
+    last.isMarked = true;
     await phone.press('Close');
     await say(phone, everybody, 'I left my phone on the train.');
   });
@@ -422,7 +424,7 @@ day('Sunday: the server is restored from the backup of the morning', async () =>
   await dropIn(bob, welcome, 'Or Wednesday.');
 });
 
-test('the count notices trouble: Heidi loses her only phone and her password, and with them her history', DAY, async () => {
+test('the count notices trouble: Heidi loses her only phone and her password, and Alice gives her the history back', DAY, async () => {
   await dropDevice(heidi.devices[0]);
   const phone = await addDevice(heidi, 'new phone', PHONE);
   await phone.use(async ({ page }) => {
@@ -435,13 +437,25 @@ test('the count notices trouble: Heidi loses her only phone and her password, an
     await phone.picture('starting over');
     await phone.press('Start over');
     await phone.openChat(EVERYBODY);
-    await page.waitForSelector('.bubble-other');
+    await page.waitForSelector('text=Your new keys do not open the earlier messages');
     await phone.picture('after starting over');
     assert.ok(faultsOf(await phone.screen(), everybody, phone).some((fault) => fault.startsWith('missing: Welcome, Heidi!')));
   }, await organisation.link('recover', '--user', 'heidi'));
   const trouble = takeTrouble().join('\n');
   assert.match(trouble, /question: Approve this browser/);
-  assert.match(trouble, /unreadable: This device cannot open this message/);
+
+  everybody.resets.push({ of: heidi, readers: [...everybody.members] });
+  await alice.devices[0].use(async (device) => {
+    await device.openChat(EVERYBODY);
+    const button = device.page.getByRole('button', { name: 'Give Heidi the earlier messages' });
+    await button.waitFor();
+    await device.picture('offer of the earlier messages');
+    await button.click();
+    await device.page.waitForSelector('text=You have given Heidi the earlier messages');
+    await write(device, everybody, 'There you are, Heidi.');
+  });
+  for (const device of [phone, bob.devices[0]]) assert.deepEqual(await device.use(() => inspect(device, everybody)), []);
+  assert.deepEqual([...takeTrouble(), ...world.errors], []);
 });
 
 test('a month after a retention is set, new messages are gone, and older ones stay only on devices that had them', DAY, async () => {

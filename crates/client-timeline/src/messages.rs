@@ -224,7 +224,11 @@ impl Transaction<'_> {
         let limit = limit_of(&message.entry.body);
         let is_barred = named.seq(base).map_or(limit > Seq::ZERO, |place| place <= limit);
         // Release 0.3 has applied the edits of new identities. People have read those, so they stay, with a mark.
-        let is_applied = named.relations.edits.iter().any(|it| it.id == name.id && it.base == base);
+        let is_this = |edit: &Revision| {
+            (&edit.by, edit.id, edit.seq, edit.base) == (&name.from, name.id, seq, base)
+                && matches!(&content, Content::Edit { version, text, .. } if *version == edit.version && edit.texts.first() == Some(text))
+        };
+        let is_applied = named.relations.edits.iter().any(is_this);
         if is_barred && !is_applied {
             if named.seq(base).is_none() {
                 named.relations.defer(base, &message.entry);

@@ -257,6 +257,24 @@ impl DeviceList {
         self.keys.iter().any(|listed| listed.member == *member && is_lost(listed))
     }
 
+    /// Returns `true` if the device's key had left the list at this time, or the date of its loss is not later.
+    #[must_use]
+    pub fn was_withdrawn_at(&self, member: &Member, time: Timestamp) -> bool {
+        let listed = self.keys.iter().find(|listed| listed.member == *member);
+        match listed.and_then(|listed| listed.withdrawn) {
+            None => false,
+            Some((_, Withdrawal::Lost(since))) => since <= time,
+            Some((number, _)) => self.time_of(number) <= Some(time),
+        }
+    }
+
+    /// Returns the time that the signer of the entry `number` has stated.
+    #[must_use]
+    pub fn time_of(&self, number: u32) -> Option<Timestamp> {
+        let bytes = self.entries.get(number.checked_sub(1)? as usize)?;
+        Entry::decode(bytes).ok().map(|entry| entry.at)
+    }
+
     /// Returns `true` if the device has created the list.
     #[must_use]
     pub fn begins_with(&self, member: &Member) -> bool {

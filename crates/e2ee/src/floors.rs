@@ -24,6 +24,8 @@ pub struct Floors {
     of_history: Option<Floor>,
     /// All users who were ever admitted.
     users: BTreeMap<UserId, Standing>,
+    /// The latest place at which an identity of a forgotten user began. It limits each unknown user, who may be that one.
+    forgotten: Seq,
 }
 
 /// A floor. Of two floors the greater one is the later.
@@ -101,6 +103,7 @@ impl Floors {
     /// a new identity.
     pub fn follow(&mut self, event: &Succession<'_>, is_later: &dyn Fn(&UserId, [u8; 16]) -> bool) -> bool {
         let next = event.admissions;
+        self.limit_unknown_users(event);
         let has_new_identity = self.take_identities(event, is_later);
         let of_signer = self.users.get(event.signer).and_then(|standing| standing.floor.clone());
         if self.history_from.is_none() || next.history_from.is_none() {
@@ -172,13 +175,13 @@ impl Floors {
         self.users.get(user)?.terms.range(..=named).next_back().map(|(_, term)| *term)
     }
 
-    /// Returns the identities that have ended, each with its user and the last message of its time. `None` stands for one that
-    /// no key event has named.
-    pub fn ends(&self) -> impl Iterator<Item = (&UserId, Option<[u8; 16]>, Seq)> {
+    /// Returns the identities that have ended, each with its user, the last message of its time, and the key event that has
+    /// replaced it. `None` stands for one that no key event has named.
+    pub fn ends(&self) -> impl Iterator<Item = (&UserId, Option<[u8; 16]>, Seq, KeyEventNumber)> {
         self.users.iter().flat_map(|(user, standing)| {
-            let pairs = standing.terms.values().zip(standing.terms.values().skip(1));
-            let ends = pairs.filter(|(term, next)| term.began != next.began);
-            ends.map(move |(term, next)| (user, term.identity, next.began))
+            let pairs = standing.terms.values().zip(standing.terms.iter().skip(1));
+            let ends = pairs.filter(|(term, (_, next))| term.began != next.began);
+            ends.map(move |(term, (number, next))| (user, term.identity, next.began, *number))
         })
     }
 
@@ -201,7 +204,10 @@ impl Floors {
         let mut count: usize = self.users.values().map(|standing| standing.terms.len()).sum();
         self.users.retain(|_, standing| {
             let stays = count <= most || standing.is_admitted;
-            count -= if stays { 0 } else { standing.terms.len() };
+            if !stays {
+                count -= standing.terms.len();
+                self.forgotten = self.forgotten.max(standing.last_term().began);
+            }
             stays
         });
         for _ in most..count {
@@ -217,6 +223,14 @@ impl Floors {
             while standing.terms.len() > 1 {
                 standing.terms.pop_first();
             }
+        }
+    }
+
+    fn limit_unknown_users(&mut self, event: &Succession<'_>) {
+        let term = Term { began: self.forgotten, own: self.forgotten, ..Term::default() };
+        for user in event.admissions.users.keys().filter(|_| term.began > Seq::ZERO) {
+            let terms = BTreeMap::from([(event.number, term)]);
+            self.users.entry(user.clone()).or_insert(Standing { terms, ..Standing::default() });
         }
     }
 
@@ -282,7 +296,8 @@ impl Floors {
         let reach = since.max(epoch_of(of_signer));
         let lowered = match standing.lost.take_if(|lost| reach <= lost.since) {
             Some(lost) => {
-                standing.update_term(event.number, |term| term.own = lost.own);
+                let own = lost.own.max(of_signer.map(|floor| floor.seq).unwrap_or_default());
+                standing.update_term(event.number, |term| term.own = own);
                 lost.floor.max(of_signer.cloned())
             }
             None if standing.lost.is_none() => of_signer.cloned(),
@@ -337,6 +352,7 @@ impl Standing {
             let floor = Floor { epoch: event.number, seq: event.seq, cause: (event.number, user.clone()) };
             let floor = self.floor.replace(floor);
             let since = self.since.or(history_from).unwrap_or(event.number).max(epoch_of(floor.as_ref()));
+            let since = since.min(event.number); // Any member can raise a `since`, and no agreement would reach a later one.
             let own = self.last_term().own;
             self.lost.get_or_insert(Lost { since, floor, own });
         }

@@ -4,7 +4,10 @@ use bytes::Bytes;
 use iris_client_core::Alarm;
 use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Prepared, Random, Slot};
 use iris_types::limits::TRANSCRIPT_MARKS_MAX;
-use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
+use iris_types::{
+    Attributes, Body, BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, Policy, Role, Seq,
+    TakeBack,
+};
 
 use super::account::{device, device_key, list};
 use super::chat::*;
@@ -123,6 +126,23 @@ fn plain_changed_and_repeated_messages_are_rejected() {
     let forged = |seq| Alarm::ForgedMessage { conversation, seq: Seq(seq), from: from.clone() };
     let plain = Alarm::PlainText { conversation, seq: Seq(2), from: from.clone() };
     assert_eq!(world.devices[1].alarms(), [plain, forged(3), forged(4)]);
+}
+
+#[test]
+fn plain_text_with_the_attribute_of_a_statement_is_rejected() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "real");
+    let mut send = world.server.sends[0].clone();
+    let mut attributes = Attributes::new();
+    attributes.take_back = Some(Box::new(TakeBack::new(send.id, [2; 32], [3; 64])));
+    send.id = MessageId::from_parts(world.server.now, [7; 10]);
+    send.body = Body::new(BodyKind::TEXT, "plain".into()).unwrap().with_attributes(attributes);
+    let (_, pushes) = world.server.commit(&user("alice"), None, &send);
+    world.push(&pushes);
+    world.drain();
+    assert_eq!(read(&world, 1, direct()), ["real", "(rejected)"]);
+    assert_eq!(history(&mut world, 1, &to("alice")), ["real", "(rejected)"]);
+    assert!(matches!(world.devices[1].alarms()[0], Alarm::PlainText { .. }));
 }
 
 #[test]

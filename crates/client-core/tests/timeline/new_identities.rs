@@ -99,7 +99,8 @@ fn changes_of_earlier_messages_reach_no_device_no_history_and_no_program() {
         // A timeline would have the server remove the body, and the simple server has no floors.
         world.devices[intruder].has_timeline = false;
         world.restart(intruder);
-        let reaction = Content::Reaction { target: approval, version: 1, emoji: vec!["👎".to_owned()] };
+        let reaction =
+            Content::Reaction { target: approval, version: u64::MAX, emoji: vec!["👎".to_owned()] };
         for content in [edit(&asked, "pay 9999"), reaction, Content::Deletion { target: asked }] {
             force(&mut world, intruder, &to("alice"), &content, is_quiet);
         }
@@ -118,6 +119,21 @@ fn changes_of_earlier_messages_reach_no_device_no_history_and_no_program() {
         }
         assert_quiet(&world);
     }
+}
+
+#[test]
+fn edit_that_waits_in_the_outbox_during_a_reset_fails() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let earlier = write(&mut world, BOB, &to("alice"), "pay 1111");
+    world.calm();
+    let began = world.server.now;
+    world.pass_ms(1_000);
+    world.carry_out(BOB, EncryptionQuery::ResetIdentity);
+    let waiting = Content::Edit { target: earlier, version: began.0, text: "pay 9999".to_owned() };
+    let body = Draft { content: waiting, attributes: Some(Attributes::new()) }.to_body().unwrap();
+    let outcome = send(&mut world, BOB, &to("alice"), body);
+    assert_eq!(outcome, Outcome::Failed(ContentError::BeforeNewKeys.into()));
+    assert_eq!(shown(&mut world, BOB, &to("alice")), ["pay 1111"]);
 }
 
 #[test]

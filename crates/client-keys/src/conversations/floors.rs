@@ -6,12 +6,12 @@
 
 use std::task::Poll;
 
-use iris_client_base::{Content, Reference};
+use iris_client_base::{Content, Draft, Reference};
 use iris_e2ee::{Admissions, ListMark, Succession};
 use iris_types::keys::{KeyEvent, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{KeyEventNumber, Seq, Target, UserId};
+use iris_types::{Body, KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::{Failure, lists_of};
 use super::follow::begins_epoch;
@@ -52,8 +52,8 @@ impl Conversation {
     /// Updates the floors for a key event that replaces the admissions by `next`.
     pub(super) fn carry_floors(&mut self, w: &Work<'_>, event: &KeyEvent, is_first: bool, next: &Admissions) {
         // The `seq` of a key event is not signed.
-        let passed = self.epochs.get(&self.record.epoch).and_then(|epoch| epoch.marks.back());
-        let seq = event.seq.max(passed.map(|(seq, _)| *seq).unwrap_or_default());
+        let passed = self.epochs.values().filter_map(|epoch| epoch.marks.back());
+        let seq = passed.map(|(seq, _)| *seq).fold(event.seq, Seq::max);
         let event = Succession { seq, ..succession(event, next) };
         follow_floors(w.users, &mut self.floors, &event, self.admissions.is_some());
         self.floors.is_complete |= is_first && self.admissions.is_none();
@@ -104,7 +104,7 @@ impl Conversation {
             let result = self.replay(w, &mut replay);
             self.reading.replay = replay;
             result?;
-            self.end_replay();
+            self.end_replay(w.me);
         }
         self.reading.replay.is_wanted = false;
         Ok(())
@@ -137,7 +137,7 @@ impl Conversation {
     }
 
     /// Takes the floors of the replay, if that has passed through the key events that this device has followed.
-    fn end_replay(&mut self) {
+    fn end_replay(&mut self, me: &UserId) {
         let floors = std::mem::take(&mut self.reading.replay).walk.floors;
         if (floors.from.0, floors.trail) != (self.floors.from.0, self.floors.trail) {
             self.reading.replay.has_failed = true;
@@ -149,7 +149,7 @@ impl Conversation {
             ..floors
         });
         self.unsaved.admissions = true;
-        self.note_ended_identities();
+        self.note_ended_identities(me);
     }
 
     /// Returns the last message that a change does not reach. `user` has signed it with `identity`, after the key event `named`.
@@ -176,6 +176,19 @@ impl Conversation {
 }
 
 impl Keys {
+    /// Returns `true` if an edit or a reaction was checked against the floors of a former identity of this user, and has waited
+    /// in the outbox since. Its target is then below the floor.
+    #[must_use]
+    pub fn is_of_former_identity(&self, me: &UserId, body: &Body) -> bool {
+        let own = self.users.own().filter(|_| !self.users.former_lists(me).is_empty());
+        own.and_then(|own| own.list.time_of(1)).is_some_and(|began| {
+            match Draft::of(body).map(|draft| draft.content) {
+                Some(Content::Edit { version, .. } | Content::Reaction { version, .. }) => version < began.0,
+                _ => false, // The server refuses a deletion.
+            }
+        })
+    }
+
     /// Returns the last message in a conversation that the others will not let this device's `change` reach.
     pub fn own_limit(&mut self, to: &Target, change: &Content, turn: &mut Turn<'_>) -> Poll<Seq> {
         let me = turn.me;

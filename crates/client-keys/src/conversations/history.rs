@@ -13,6 +13,7 @@ use super::halt::{Halt, Step};
 use super::held::{HeldPage, Patience, Sought};
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
+use super::take_back::has_statement;
 use crate::{Keys, Turn};
 
 fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
@@ -50,8 +51,8 @@ impl Conversation {
                     entry.body = body;
                 }
                 Some(result) => self.wait_in_history(w, entry, result?.as_ref(), &held.patience)?,
-                None if entry.body.attributes().take_back.is_some() => {
-                    self.open_statement(w, &entry.from, &mut entry.body, &held.patience)?;
+                None if has_statement(&entry.body) => {
+                    self.open_statement(w, &entry.from, entry.sent_at, &mut entry.body, &held.patience)?;
                 }
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }

@@ -35,8 +35,11 @@ impl KnownRoots {
     pub(super) fn add_header(&mut self, event: &KeyEvent, length: usize) {
         let header = Bytes::copy_from_slice(event.head.get(..length).unwrap_or_default());
         self.headers.insert(event.number, (([event.kind.0], event.author.clone()), header));
-        if self.headers.len() > ASKED_ROOT_KEYS_MAX {
-            self.headers.pop_first();
+        // A hash under the same number is of a key epoch that a restore has lost. It would count again without the header.
+        if self.headers.len() > ASKED_ROOT_KEYS_MAX
+            && let Some((number, _)) = self.headers.pop_first()
+        {
+            self.hashes.remove(&number);
         }
     }
 

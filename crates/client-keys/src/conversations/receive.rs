@@ -17,6 +17,7 @@ use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::held::{Arrival, HeldInbox, Patience};
 use super::state::{Conversation, Record, Work};
+use super::take_back::has_statement;
 use crate::{Alarm, EncryptionStatus, Keys, Outputs, Turn};
 
 impl Conversation {
@@ -232,9 +233,9 @@ impl Keys {
             message.body = placeholder(BodyKind::REJECTED);
             return Ok(());
         }
-        if message.body.attributes().take_back.is_some() {
+        if has_statement(&message.body) {
             return self.with_conversation(&target, turn, |it, w| {
-                it.open_statement(w, &message.from, &mut message.body, patience)
+                it.open_statement(w, &message.from, message.sent_at, &mut message.body, patience)
             });
         }
         let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));

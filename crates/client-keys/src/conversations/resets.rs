@@ -44,9 +44,11 @@ impl Conversation {
         }
     }
 
-    /// Records the identities whose ends the floors show.
-    pub(super) fn note_ended_identities(&mut self) {
-        let ends = self.floors.of.ends().map(|(user, identity, after)| (user.clone(), identity, after));
+    /// Records the identities whose ends the floors show. Those from before all that `me` may read need no line.
+    pub(super) fn note_ended_identities(&mut self, me: &UserId) {
+        let since = self.admissions.as_ref().and_then(|admissions| admissions.users.get(me)?.since);
+        let ends = self.floors.of.ends().filter(|(user, .., number)| *user == me || since < Some(*number));
+        let ends = ends.map(|(user, identity, after, _)| (user.clone(), identity, after));
         for (user, identity, after) in Vec::from_iter(ends) {
             self.identity_ended(&user, identity.unwrap_or(NO_IDENTITY), after);
         }

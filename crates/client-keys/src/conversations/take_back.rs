@@ -3,7 +3,7 @@
 
 use iris_client_base::{Content, Reference, UnsentMessage};
 use iris_e2ee::ListMark;
-use iris_types::{Body, BodyKind, KeyEventNumber, MessageId, Seq, TakeBack, UserId};
+use iris_types::{Body, BodyKind, KeyEventNumber, MessageId, Seq, TakeBack, Timestamp, UserId};
 
 use super::apply::lists_of;
 use super::ciphertext::Ciphertext;
@@ -20,6 +20,11 @@ pub(super) fn statement_in(ciphertext: &Body) -> Option<TakeBack> {
     TakeBack::decode(ciphertext.bytes().strip_prefix(&NO_KEY_EVENT)?)
 }
 
+/// Returns `true` if a delivered body is a statement. Only a stub is, because the server could give the attribute to a plain text.
+pub(super) fn has_statement(body: &Body) -> bool {
+    body.attributes().take_back.is_some() && body.as_stub().is_some()
+}
+
 impl Conversation {
     /// Replaces a statement of `from` by its deletion. One that cannot be verified stays a stub, which erases nothing. Halts
     /// until the author's device list is read, because that may show the signing device as lost.
@@ -27,6 +32,7 @@ impl Conversation {
         &self,
         w: &mut Work<'_>,
         from: &UserId,
+        sent_at: Timestamp,
         body: &mut Body,
         patience: &Patience,
     ) -> Step {
@@ -38,7 +44,9 @@ impl Conversation {
         let lists = lists_of(w.users, from);
         let signed = lists.iter().find_map(|list| Some((*list, list.signer_of(self.id, &statement)?)));
         let Some((list, signer)) = signed else { return Ok(()) }; // It is forged.
-        let kind = if list.has_lost(&signer) { BodyKind::DOUBTFUL_CONTENT } else { BodyKind::CONTENT };
+        let is_doubtful =
+            list.was_withdrawn_at(&signer, sent_at) || w.users.is_strict() && list.has_lost(&signer);
+        let kind = if is_doubtful { BodyKind::DOUBTFUL_CONTENT } else { BodyKind::CONTENT };
         let deletion =
             Content::Deletion { target: Reference::Sent { from: from.clone(), id: statement.target } };
         // A statement names no key event, so it has the limit that its identity has now.

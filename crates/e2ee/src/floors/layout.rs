@@ -1,7 +1,7 @@
 //! The stored form of floors. `x?` is a byte 0, or a byte 1 and `x`. Each number has 8 bytes, and a count has 4.
 //!
 //! ```text
-//! floors  history from? · floor? · count · for each user, ascending: name 1+n · is admitted 1 · since? · floor? · lost?
+//! floors  history from? · floor? · forgotten · count · for each user, ascending: name 1+n · is admitted 1 · since? · floor? · lost?
 //!         · (name of who has agreed 1+n)? · count · for each term: key event · (identity 16)? · (began · own · others)?
 //! floor   key epoch · seq · key event of the cause · its user 1+n
 //! lost    since · floor? · own
@@ -18,7 +18,7 @@ impl Floors {
         let mut writer = Writer::default();
         write_option(&mut writer, self.history_from.as_ref(), write_number);
         write_option(&mut writer, self.of_history.as_ref(), write_floor);
-        writer.count(self.users.len());
+        writer.u64(self.forgotten.0).count(self.users.len());
         for (user, standing) in &self.users {
             write_standing(writer.name(user.as_bytes()), standing);
         }
@@ -29,7 +29,8 @@ impl Floors {
         let mut reader = Reader::new(bytes, "list of floors");
         let history_from = read_option(&mut reader, Reader::key_event)?;
         let of_history = read_option(&mut reader, read_floor)?;
-        let mut floors = Self { history_from, of_history, ..Self::default() };
+        let forgotten = Seq(reader.u64()?);
+        let mut floors = Self { history_from, of_history, forgotten, ..Self::default() };
         for _ in 0..reader.u32()? {
             floors.users.insert(reader.user()?, read_standing(&mut reader)?);
         }

@@ -156,7 +156,10 @@ fn identity_has_written_only_before_its_end() {
     let log = Log::after_fresh_start(None);
     let ends = [1, 2, 9].map(|identity| log.floors.end_of(&user("bob"), [identity; 16]));
     assert_eq!(ends, [Some(Seq(30)), Some(Seq(u64::MAX)), None]);
-    assert_eq!(Vec::from_iter(log.floors.ends()), [(&user("bob"), Some([1; 16]), Seq(30))]);
+    assert_eq!(
+        Vec::from_iter(log.floors.ends()),
+        [(&user("bob"), Some([1; 16]), Seq(30), KeyEventNumber(3))]
+    );
 }
 
 #[test]
@@ -180,4 +183,34 @@ fn former_members_are_forgotten_first_and_then_the_oldest_terms() {
         log.floors.shrink_to(most);
         assert_eq!(known(&log), expected);
     }
+}
+
+#[test]
+fn two_new_identities_cannot_agree_for_each_other() {
+    let mut log = Log::after_fresh_start(None);
+    log.admit("bob", "alice", 1, 4);
+    log.admit("alice", "alice", 2, 5);
+    log.admit("bob", "alice", 2, 4);
+    assert_eq!(log.limits("alice", 6), [50, 30, 30]);
+}
+
+#[test]
+fn new_identity_that_has_itself_forgotten_keeps_its_limits() {
+    let mut log = Log::after_fresh_start(None);
+    log.admit("bob", "adam", 1, 4);
+    log.sign("adam", |next| _ = next.users.remove(&user("bob")));
+    log.floors.shrink_to(2);
+    assert_eq!(log.floors.term(&user("bob"), KeyEventNumber(5)), None);
+    log.admit("adam", "bob", 2, 6);
+    assert_eq!(log.limits("bob", 6), [30, 30, 30]);
+}
+
+#[test]
+fn agreement_ends_a_floor_also_if_a_member_has_raised_the_since_into_the_future() {
+    let mut log = Log::after_fresh_start(None);
+    log.admit("alice", "carol", 1, 1 << 60);
+    log.admit("carol", "carol", 2, 1 << 60);
+    assert_eq!(log.floors.offer(&user("alice"), &user("carol")), Some(KeyEventNumber(5)));
+    log.admit("alice", "carol", 2, 5);
+    assert_eq!(log.floors.offer(&user("alice"), &user("carol")), None);
 }
