@@ -48,5 +48,6 @@ export type { Position, Timeline, TimelineQuestion, TimelineState } from './time
 export type * from './transfers.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';
+export { reportText, type AbuseReport } from './reports.js';
 export type { Webhooks } from './webhooks.js';
 export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';

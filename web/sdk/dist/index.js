@@ -31,4 +31,5 @@ export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';
 export { newRecoveryKey } from './recovery.js';
+export { reportText } from './reports.js';
 export { apiKeyLogin } from './api-key.js';

@@ -85,6 +85,11 @@ export declare class Iris {
      * The answer to a message that is older than 7 days fails, because the server could not tell whether it is a repetition.
      */
     answer(message: Answered, text: string, part?: number): Promise<Sending>;
+    /**
+     * Returns up to eight administrators for a report about `reported`, without that user and the own one. This is the server's word,
+     * so show it before you send `reportText` to each. In a browser, only pages of the server's own origin get an answer.
+     */
+    reportRecipients(reported: string): Promise<string[]>;
     /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
     edit(place: With, message: MessagePointer, text: string): Promise<Sending>;
     /** Sets all of this user's reactions to a message: at most 8, or none. */

@@ -17,6 +17,7 @@ import { Notices } from './notices.js';
 import { pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
 import { search } from './search.js';
+import { administrators } from './reports.js';
 import { Sends } from './sends.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
@@ -61,6 +62,7 @@ export class Iris {
     #closed = new AbortController();
     #leave;
     #storage;
+    #administrators;
     constructor(user, device, options, storage, database) {
         this.user = user;
         this.device = device;
@@ -74,7 +76,9 @@ export class Iris {
         this.#history = new History(this.#commands, database, () => this.state.status === 'stopped');
         this.#storage = storage;
         const { locks } = storage;
-        const remote = new Remote(options.url, options.fetch ?? ((url, request) => fetch(url, request)));
+        const send = options.fetch ?? ((url, request) => fetch(url, request));
+        const remote = new Remote(options.url, send);
+        this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
         this.#tab = new Tab({
             ...options,
             isBackground: options.background === true,
@@ -182,6 +186,13 @@ export class Iris {
      */
     async answer(message, text, part = 0) {
         return this.#sends.answer(message, text, part);
+    }
+    /**
+     * Returns up to eight administrators for a report about `reported`, without that user and the own one. This is the server's word,
+     * so show it before you send `reportText` to each. In a browser, only pages of the server's own origin get an answer.
+     */
+    async reportRecipients(reported) {
+        return this.#administrators([this.user, reported]);
     }
     /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
     async edit(place, message, text) {
