@@ -179,7 +179,12 @@ fn every_event_has_the_documented_fields() {
         codec().events(&ClientEvent::Strict { query: iris_client_core::QueryNumber(1), is_on: true }),
     );
     for with in [Target::Group(GROUP), user("bob").into()] {
-        let change = iris_client_core::KeyChange::new(user("bob"), Default::default(), Default::default());
+        let mut change =
+            iris_client_core::KeyChange::new(user("bob"), Default::default(), Default::default());
+        change.is_past_closed = true;
+        change.can_agree = true;
+        change.added = vec![user("adam")];
+        change.agreed_by = Some(user("carol"));
         events
             .extend(codec().events(&ClientEvent::KeysChanged { with: with.clone(), changes: vec![change] }));
         events.extend(codec().events(&ClientEvent::CannotRead {

@@ -259,8 +259,9 @@ async fn flags_settings_and_blocks_are_changed() {
     sent(&mut events).await;
     let asked = [
         alice.set_flags(&user("bob"), Flags::PINNED, Flags::PINNED).await.unwrap(),
-        alice.block_user(&user("bob"), true).await.unwrap(),
         alice.change_settings(SettingsChange { typing: Some(false), ..Default::default() }).await.unwrap(),
+        // A block takes several requests, so it is answered after later queries.
+        alice.block_user(&user("bob"), true).await.unwrap(),
     ];
     for asked in asked {
         assert_eq!(answer(&mut events, asked).await, ClientEvent::Done { query: asked });

@@ -42,6 +42,7 @@ export function Report({ app, chat, item, close }: { app: App; chat: Chat; item:
   return (
     <FormDialog title={t('report-title')} close={close}>
       <Form attempts={attempts} submit={(value) => submit(value('comment'))}>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls, also with the keyboard. */}
         <p class="report-copy" dir="auto" tabIndex={0}>
           <small>{origin}</small>
           {text}
