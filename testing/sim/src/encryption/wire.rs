@@ -120,6 +120,9 @@ impl Scenario {
     /// Checks E4 for an attempt to send a message.
     fn observe_message(&mut self, index: usize, user: UserId, send: &SendMessage) {
         let (conversation, id, body) = (send.to.conversation(&user), send.id, &send.body);
+        if body.as_take_back().is_some() {
+            return; // A statement has only an id, a public key and a signature.
+        }
         let (Some(named), Ok(header)) = (body.key_event(), Header::of(body.bytes())) else {
             return self.problems.add(Check::E7, format!("d{index} sends {body:?}, which is not encrypted"));
         };
