@@ -250,6 +250,21 @@ fn agreement_gives_back_only_what_the_user_had() {
 }
 
 #[test]
+fn agreement_reaches_behind_a_restore_that_has_lost_key_events() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    write(&mut world, ALICE, &to("bob"), "first");
+    world.calm();
+    let backup = world.server.clone();
+    change_epoch(&mut world, ALICE, &to("bob"));
+    world.restore_server(backup);
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "second");
+    let new = start_over(&mut world, BOB);
+    world.carry_out(ALICE, agree(&to("bob"), "bob"));
+    assert_eq!(shown(&mut world, new, &to("alice")), ["first", "second"]);
+}
+
+#[test]
 fn long_history_comes_in_several_boxes() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     write(&mut world, ALICE, &to("bob"), "first");

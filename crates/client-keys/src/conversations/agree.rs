@@ -73,6 +73,12 @@ impl Conversation {
         if let Some((since, admission)) = self.floors.of.offer(w.me, user).zip(next.users.get_mut(user)) {
             // Only a lower `since` agrees. The user can have lowered it already, which has ended no floor.
             admission.since = Some(if admission.since > Some(since) { since } else { self.next() });
+            // The admissions from before a restore bound what this device shares, but its own user can widen them.
+            if let Some(trusted) = self.trusted.as_mut().and_then(|it| it.admissions.users.get_mut(user)) {
+                trusted.list = Some(mark);
+                trusted.since = trusted.since.map(|old| old.min(since));
+                self.unsaved.admissions = true;
+            }
             agreement.below = Some(self.floors.of.epoch(user));
             agreement.heirs =
                 self.floors.of.heirs(user).take(SMALL_CONVERSATION_USERS_MAX).cloned().collect();
