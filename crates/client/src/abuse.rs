@@ -47,7 +47,7 @@ impl std::fmt::Debug for AdministratorFinder {
     }
 }
 
-/// What a user tells the administrators about a message. They cannot check it against the conversation.
+/// A report of a message to the administrators. It is only the reporter's word, because they cannot read the conversation.
 #[derive(Clone, Copy, Debug)]
 pub struct AbuseReport<'a> {
     heading: &'a str,
