@@ -18,8 +18,6 @@ const SEEDS: u64 = 1_000;
 const FIRST: u64 = 1_000_000;
 /// First seed of the worlds with replies, edits, reactions and deletions.
 const CONTENT_FROM: &str = "900000000000000000";
-/// The switches of the swarm with which seeds still fail. `docs/internals/testing.md` says how.
-const FAILING_SWITCHES: &str = "restores";
 const LIMIT: Limit = Limit::Processor(Duration::from_secs(2_400));
 
 /// Runs the seeds that belong to the checked-out commit.
@@ -51,7 +49,7 @@ pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
         &[
             &["--planted"],
             &["--encryption", "--planted"],
-            &["--swarm", "--without", FAILING_SWITCHES, "--planted"],
+            &["--swarm", "--planted"],
             &["--regions", "--planted"],
             &["--gateways", "--planted"],
             &["--overload", "--planted"],
@@ -88,8 +86,8 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
 
 /// Runs the swarm. In the full tier each pair of switches has to act together.
 pub(crate) fn swarm(root: &Path, tier: Tier) -> Result<Outcome> {
-    let size: &[&str] = tier.choose(&["--seeds", "30"], &["--seeds", "300", "--all-pairs"]);
-    simulate(root, &[&["--swarm", "--without", FAILING_SWITCHES], size].concat())
+    let size: &[&str] = tier.choose(&["--seeds", "30"], &["--seeds", "1000", "--all-pairs"]);
+    simulate(root, &[&["--swarm"], size].concat())
 }
 
 /// Runs worlds with several cells, and worlds with gateways. The full tier also counts the links of 20 regions.

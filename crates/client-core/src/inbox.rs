@@ -46,6 +46,10 @@ pub(crate) struct Inbox {
     is_accepted: bool,
     /// `true` once a page of this connection has arrived. [`Self::is_accepted`] follows when it has been decrypted.
     is_cursor_confirmed: bool,
+    /// `true` if the last first page of a connection has begun with a gap behind the device's cursor.
+    began_with_gap: bool,
+    /// `true` once the device has noticed a restore, until it has recorded the server's new generation.
+    has_started_over: bool,
     stored: Offset,
     /// Offset up to which the device has acknowledged the inbox on this connection.
     acknowledged: Offset,
@@ -90,6 +94,8 @@ impl Inbox {
             server_cursor: Cursor::default(),
             is_accepted: false,
             is_cursor_confirmed: false,
+            began_with_gap: false,
+            has_started_over: false,
             stored: cursor.offset,
             acknowledged: cursor.offset,
             unacknowledged_bytes: 0,
@@ -142,6 +148,7 @@ impl Inbox {
         let from = if refused == self.server_cursor.offset { Cursor::default() } else { self.server_cursor };
         let at = Offset(self.received.0 + 1);
         self.base = at;
+        self.has_started_over = true;
         self.received = self.local(from.offset);
         self.fingerprint = from.fingerprint;
         self.acknowledged = self.received;
@@ -188,6 +195,9 @@ impl Inbox {
     /// Takes the beginning of a page, or its end if it has no entries. Returns `false` if it shows that the server has another
     /// entry at the device's cursor.
     pub(crate) fn confirm_cursor(&mut self, has_gap: bool, first: Option<&Entry>) -> bool {
+        if !self.is_cursor_confirmed {
+            self.began_with_gap = has_gap && self.remote(self.received) > Offset::ZERO;
+        }
         let Some(last) = self.unconfirmed_message() else {
             self.is_cursor_confirmed = true;
             return true;
@@ -213,6 +223,17 @@ impl Inbox {
     /// Returns `true` if the inbox, which ends at the server's offset `last`, has begun an era since the device's last entry.
     pub(crate) fn has_missed_an_era(&self, last: Offset) -> bool {
         self.remote(self.received) < last.era_start()
+    }
+
+    /// Returns the server's offset of the last entry that the device has received.
+    pub(crate) const fn server_offset(&self) -> Offset {
+        self.remote(self.received)
+    }
+
+    /// Returns `true` if the server has accepted the device's cursor unchecked, because the entries behind it were gone. The device
+    /// asks when it finds a new generation.
+    pub(crate) fn take_unchecked(&mut self) -> bool {
+        !std::mem::take(&mut self.has_started_over) && self.began_with_gap
     }
 
     /// Returns `true` if the device has received less than `acknowledged`, which is an offset of the server.

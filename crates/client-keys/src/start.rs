@@ -67,6 +67,12 @@ impl Keys {
         self.users.is_strict()
     }
 
+    /// Returns a number that rises with each restore of the server, once this connection has read it.
+    #[must_use]
+    pub const fn generation(&self) -> Option<u16> {
+        self.users.generation()
+    }
+
     #[must_use]
     pub fn status(&self) -> &EncryptionStatus {
         self.users.status()
@@ -121,6 +127,12 @@ impl Keys {
         cx.kept.has_any = true;
         cx.kept.end_all();
         users.server_restored(&mut cx);
+    }
+
+    /// Records how far this device has moved its cursor at the server, before it goes back after a restore. It would otherwise
+    /// take its own acknowledgements for those of a copy, and replace its key.
+    pub fn cursor_moved(&mut self, cursor: iris_types::Offset) {
+        self.users.cursor_moved(cursor);
     }
 
     /// Takes the result of a [`iris_client_base::StoreOperation::FindKept`].

@@ -1,6 +1,6 @@
 //! The stored values about single messages, and the head of the timeline.
 
-use iris_client_base::{Content, MessageName, MessageNumber};
+use iris_client_base::{Content, MessageName, MessageNumber, is_no_key_after_loss, marked_as_doubtful};
 use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::{Body, BodyKind, ConversationId, HistoryEntry, Offset, Seq, Timestamp};
 
@@ -173,6 +173,8 @@ impl Message {
         if takes_body {
             self.entry.body = other.entry.body;
             self.expires_at = earlier(self.expires_at, self.signed_end());
+        } else if is_recheck && is_no_key_after_loss(&other.entry.body) {
+            self.entry.body = marked_as_doubtful(self.entry.body);
         }
         self.number = self.number.or(other.number);
         self

@@ -257,6 +257,16 @@ impl DeviceList {
         self.keys.iter().any(|listed| listed.member == *member && is_lost(listed))
     }
 
+    /// Returns the earliest date of the loss of any device.
+    #[must_use]
+    pub fn first_loss(&self) -> Option<Timestamp> {
+        let date = |listed: &Listed| match listed.withdrawn {
+            Some((_, Withdrawal::Lost(since))) => Some(since),
+            _ => None,
+        };
+        self.keys.iter().filter_map(date).min()
+    }
+
     /// Returns `true` if the device's key had left the list at this time, or the date of its loss is not later.
     #[must_use]
     pub fn was_withdrawn_at(&self, member: &Member, time: Timestamp) -> bool {

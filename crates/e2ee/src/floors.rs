@@ -351,10 +351,13 @@ impl Standing {
         if self.is_admitted {
             let floor = Floor { epoch: event.number, seq: event.seq, cause: (event.number, user.clone()) };
             let floor = self.floor.replace(floor);
-            let since = self.since.or(history_from).unwrap_or(event.number).max(epoch_of(floor.as_ref()));
-            let since = since.min(event.number); // Any member can raise a `since`, and no agreement would reach a later one.
-            let own = self.last_term().own;
-            self.lost.get_or_insert(Lost { since, floor, own });
+            // Somebody who was only invited to a closed history has lost nothing.
+            if let Some(since) = self.since.or(history_from) {
+                // Any member can raise a `since`, and no agreement would reach a later one.
+                let since = since.max(epoch_of(floor.as_ref())).min(event.number);
+                let own = self.last_term().own;
+                self.lost.get_or_insert(Lost { since, floor, own });
+            }
         }
         self.agreed_by = None;
         self.update_term(event.number, |term| {

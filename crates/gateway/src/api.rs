@@ -3,6 +3,7 @@
 //! A route is in the list of one scope, which checks the token before the handler runs.
 
 mod access;
+mod agreements;
 mod conversations;
 mod description;
 mod events;
@@ -33,7 +34,7 @@ fn routes_of(scope: Scope) -> OpenApiRouter<Arc<Service>> {
     match scope {
         Scope::Send => messages::routes(),
         Scope::Read => conversations::routes().merge(events::routes()),
-        Scope::Groups => groups::routes(),
+        Scope::Groups => groups::routes().merge(agreements::routes()),
         Scope::Webhooks => webhooks::routes(),
     }
 }

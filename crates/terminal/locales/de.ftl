@@ -144,6 +144,7 @@ quote-deleted = eine gelöschte Nachricht
 quote-missing = eine Nachricht, die nicht auf diesem Gerät ist
 edited = (geändert)
 queued = in der Warteschlange
+undelivered = nicht zugestellt
 lost-by-server = vom Server verloren
 unread = ungelesen
 loading = lade …

@@ -135,6 +135,7 @@ quote-deleted = a deleted message
 quote-missing = a message that is not on this device
 edited = (edited)
 queued = queued
+undelivered = not delivered
 lost-by-server = lost by the server
 unread = unread
 loading = loading …

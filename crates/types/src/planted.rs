@@ -230,6 +230,10 @@ pub enum Bug {
     EarlierMessageRemoved,
     /// Planted bug: the client marks all texts of a lost device, also those from before the date of its loss.
     DateOfLossIgnored,
+    /// Planted bug: a deletion fails if its author may not write any more.
+    TakeBackNotTried,
+    /// Planted bug: the server does not say which messages had not reached a member who has started over.
+    UndeliveredForgotten,
     /// Planted bug: a vnode that delivers a deletion does not record it, and so keeps its copies of the removed bodies.
     DeliveredRemovalIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from

@@ -87,7 +87,7 @@ impl Plan {
         if !self.is_ascending {
             events.reverse();
         }
-        Ok(KeyLogPage { last: self.end.last, created: self.end.created, events })
+        Ok(KeyLogPage { last: self.end.last, created: self.end.created, events, undelivered: Vec::new() })
     }
 
     /// Returns the plan that reads the one key event `number`.

@@ -29,16 +29,16 @@ impl DeliveredUpTo {
     }
 
     /// Returns, for each conversation, the last message that needs a delivery receipt. `found` are the rows of inbox
-    /// entries that `user` has acknowledged.
+    /// entries that `user` has acknowledged. `reset_at` is as for [`needs_receipt`].
     ///
     /// # Errors
     /// [`Malformed`] for a row that cannot be read.
-    pub fn read(found: Vec<Row>, user: &UserId) -> Result<Self, Malformed> {
+    pub fn read(found: Vec<Row>, user: &UserId, reset_at: Timestamp) -> Result<Self, Malformed> {
         let mut delivered = Self::default();
         for (key, value) in found {
             let entry = rows::read_inbox(&key, value, user)?;
             if let InboxItem::Message(message) = &entry.item
-                && needs_receipt(message, user)
+                && needs_receipt(message, user, reset_at)
             {
                 let target = message.with.target(message.conversation);
                 delivered.add(message.conversation, target, message.seq);
@@ -58,10 +58,13 @@ impl IntoIterator for DeliveredUpTo {
 }
 
 /// Returns `true` if `message`, which is in the inbox of `user`, causes a delivery receipt for its author. The user's
-/// own messages cause none.
+/// own messages cause none. Nor do those from before `reset_at`, when the user has replaced an identity, even if they were still on
+/// their way then.
 #[must_use]
-pub fn needs_receipt(message: &StoredMessage, user: &UserId) -> bool {
-    message.from != *user && !matches!(&message.with, ConversationTitle::User(with) if with == user)
+pub fn needs_receipt(message: &StoredMessage, user: &UserId, reset_at: Timestamp) -> bool {
+    message.sent_at >= reset_at
+        && message.from != *user
+        && !matches!(&message.with, ConversationTitle::User(with) if with == user)
 }
 
 /// Result of a change of receipt markers: the event to commit, and the users to notify.

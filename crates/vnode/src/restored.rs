@@ -28,7 +28,7 @@ pub struct DeletedMessage {
     pub sent_at: Timestamp,
 }
 
-/// An entry that continues a device list, or a shared value that goes with the list. If a restore lost an entry, the first device
+/// An entry of a device list, or a shared value that goes with the list. If a restore lost an entry, the first device
 /// that has not seen it would append another one in its place, and so fork the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyWrite {
@@ -44,6 +44,18 @@ pub struct KeyWrite {
 }
 
 impl KeyWrite {
+    /// Returns `true` for the first entry of an identity.
+    #[must_use]
+    pub const fn begins_identity(&self) -> bool {
+        self.name.is_none() && self.identity == self.position
+    }
+
+    /// Returns `true` for the first entry of an identity that replaces another.
+    #[must_use]
+    pub const fn is_reset(&self) -> bool {
+        self.begins_identity() && self.position > 1
+    }
+
     pub(crate) fn put(&self, bytes: &mut Vec<u8>) {
         put_varint(bytes, self.identity.into());
         put_varint(bytes, self.position.into());

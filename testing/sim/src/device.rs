@@ -363,7 +363,10 @@ impl World {
                 break;
             }
             for output in outputs.drain(..) {
-                self.device_output(index, output);
+                // An earlier output may have stopped the application.
+                if self.devices[index].core.is_some() {
+                    self.device_output(index, output);
+                }
             }
         }
         self.transmit(index);

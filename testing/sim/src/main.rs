@@ -42,6 +42,9 @@ struct Arguments {
     /// With --swarm: turn on exactly these switches
     #[arg(long, requires = "swarm", value_delimiter = ',', num_args = 0..)]
     switches: Option<Vec<Switch>>,
+    /// With --swarm: keep these switches on
+    #[arg(long, requires = "swarm", value_delimiter = ',', hide_possible_values = true)]
+    with: Vec<Switch>,
     /// With --swarm: keep these switches off
     #[arg(long, requires = "swarm", value_delimiter = ',', hide_possible_values = true)]
     without: Vec<Switch>,
@@ -195,6 +198,7 @@ fn swarmed(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bool
     let campaign = swarm::campaign::Campaign {
         seeds: arguments.from..arguments.from + arguments.seeds,
         switches: arguments.switches.as_ref().map(|it| Switches::new(it.iter().copied().collect())),
+        with: arguments.with.clone(),
         without: arguments.without.clone(),
         bug,
         threads: arguments.threads,

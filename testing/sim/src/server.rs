@@ -10,6 +10,7 @@ mod operators;
 mod overload;
 mod promises;
 mod recording;
+mod records;
 mod restart;
 mod restored_cells;
 mod routes;
@@ -73,6 +74,7 @@ pub(crate) struct Server {
     lost_cells: BTreeSet<CellId>,
     /// `true` once a cell has been restored.
     follows_marks: bool,
+    pub(crate) records: records::Records,
 }
 
 /// The state of a running server process.
@@ -167,6 +169,7 @@ impl Server {
             counters: ServerCounters::default(),
             lost_cells: BTreeSet::new(),
             follows_marks: false,
+            records: records::Records::default(),
         }
     }
 
@@ -174,9 +177,12 @@ impl Server {
         self.process.is_some()
     }
 
-    /// Returns `true` if the server accepts connections: all workers are ready, and it is not being stopped.
+    /// Returns `true` if the server accepts connections: all workers are ready, a restore is complete, and it is not being
+    /// stopped.
     pub(crate) fn accepts(&self) -> bool {
-        self.process.as_ref().is_some_and(|process| !process.is_draining) && !self.is_starting()
+        self.process.as_ref().is_some_and(|process| !process.is_draining)
+            && !self.is_starting()
+            && !self.records.are_pending()
     }
 
     pub(crate) fn is_starting(&self) -> bool {
@@ -239,7 +245,10 @@ impl World {
         let fixed = if cluster.is_some() { 0 } else { self.options.workers };
         let (wall, monotonic) = (self.wall(self.server.skew_ms), self.monotonic());
         let cache = SharedCache::new(40_000);
-        let mut worker = |index| Worker::new(self.worker_config(CellId(0), index), wall, monotonic);
+        let mut worker = |index| {
+            Worker::new(self.worker_config(CellId(0), index), wall, monotonic)
+                .with_restored(Arc::clone(&self.server.records.removals))
+        };
         let workers: Vec<_> = (0..fixed).map(|index| worker(index).with_block_cache(cache.clone())).collect();
         let count = workers.len();
         self.server.process = Some(Process {
@@ -393,6 +402,7 @@ impl World {
             (0..workers).for_each(|worker| self.tell_worker(life, worker, Input::ReadOnly(is_low)));
         }
         self.follow_marks(life);
+        self.repeat_next_record();
         let pause = self.random.u64(40..120);
         self.schedule(self.now + pause, Event::Maintain { life });
     }

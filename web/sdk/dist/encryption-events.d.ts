@@ -168,4 +168,6 @@ export interface KeyChange {
     added?: Array<string>;
     /** The member who has given earlier messages back. */
     agreed_by?: string;
+    /** The messages behind this `seq` and up to `after` have never reached the user, whatever later receipts say. */
+    undelivered_after?: number;
 }

@@ -27,4 +27,7 @@ pub use file_name::clean_file_name;
 pub use formatting::{Piece, mentions, pieces};
 pub use media_type::{picture_type, safe_media_type};
 pub use model::{Content, Reference};
-pub use shown::{Details, has_ended, is_hidden, placeholder, show, show_as};
+pub use shown::{
+    Details, has_ended, is_hidden, is_no_key_after_loss, marked_as_doubtful, no_key_after_loss, placeholder,
+    show, show_as,
+};

@@ -116,9 +116,39 @@ pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
     }
 }
 
-/// Returns a body of the kind `NO_KEY`, `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
+/// Returns a body of the kind `NO_KEY`, `REJECTED` or `UNSUPPORTED`. Its one byte is zero.
 #[expect(clippy::expect_used, reason = "a zero byte is a valid body of any kind")]
 #[must_use]
 pub fn placeholder(kind: BodyKind) -> Body {
     Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
+}
+
+/// Returns a body of the kind `NO_KEY` for a message whose author had lost a device by its time.
+///
+/// # Panics
+/// Never, as [`placeholder`].
+#[must_use]
+pub fn no_key_after_loss() -> Body {
+    Body::new(BodyKind::NO_KEY, Bytes::from_static(&[1])).expect("the body is valid")
+}
+
+/// Returns `true` for a body from [`no_key_after_loss`].
+#[must_use]
+pub fn is_no_key_after_loss(body: &Body) -> bool {
+    body.kind() == BodyKind::NO_KEY && body.bytes()[..] == [1]
+}
+
+/// Returns a decrypted body with the kind that marks it as doubtful. Any other body stays as it is.
+#[must_use]
+pub fn marked_as_doubtful(body: Body) -> Body {
+    let kind = match body.kind() {
+        BodyKind::DECRYPTED_TEXT => BodyKind::DOUBTFUL_TEXT,
+        BodyKind::CONTENT => BodyKind::DOUBTFUL_CONTENT,
+        _ => return body,
+    };
+    match Body::new(kind, body.bytes().clone()) {
+        Ok(marked) if body.has_attributes() => marked.with_attributes(body.attributes().clone()),
+        Ok(marked) => marked,
+        Err(_) => body,
+    }
 }

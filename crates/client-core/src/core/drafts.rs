@@ -4,7 +4,8 @@ use std::task::Poll;
 
 use iris_types::limits::{EDITS_MAX, MENTIONS_MAX, REMOVES_MAX};
 use iris_types::{
-    Attributes, Body, BodyKind, ConversationId, ErrorCode, Refusal, RemovedMessage, Target, Timer, UserId,
+    Attributes, Body, BodyKind, ConversationId, ErrorCode, Refusal, RemovedMessage, Seq, Target, Timer,
+    UserId,
 };
 
 use crate::{
@@ -69,9 +70,19 @@ impl ClientCore {
         };
         let to = turn.unsent.to.clone();
         let is_first = turn.before.is_none();
+        let may_have_new_identity = self.encryption.as_ref().is_some_and(|it| {
+            it.keys.has_started_over(&self.config.user) && it.keys.ciphertext(turn.unsent).is_none()
+        });
         let result = match Draft::of(&turn.unsent.body) {
             None => Err(Incomplete::Failed(ErrorCode::InvalidBody.into())),
             Some(draft) if !self.has_attributes => for_old_server(draft),
+            // A change can have waited in the outbox since a former identity of this user has made it.
+            Some(Draft { attributes: Some(_), content }) if may_have_new_identity => {
+                match self.check_floor_again(&content, number, &to, now) {
+                    Ok(()) => return true,
+                    Err(incomplete) => Err(incomplete),
+                }
+            }
             Some(Draft { attributes: Some(_), .. }) => return true,
             // A change waits until it is first in its lane, so that the timeline has all earlier ones.
             Some(draft) if draft.content.is_change() && !is_first => Err(Incomplete::Earlier),
@@ -154,11 +165,7 @@ impl ClientCore {
         if let Content::Deletion { target } = content {
             target.clone_from(&resolved);
         }
-        match self.keys_at(now).map(|(keys, mut turn)| keys.own_limit(to, content, &mut turn)) {
-            Some(Poll::Pending) => return Err(Incomplete::Target),
-            Some(Poll::Ready(limit)) if facts.seq <= limit => return Err(ContentError::BeforeNewKeys.into()),
-            _ => {}
-        }
+        self.check_floor(content, facts.seq, to, now)?;
         let mut attributes = Attributes::new();
         attributes.quiet = true;
         attributes.expires_at = facts.expires_at;
@@ -189,6 +196,33 @@ impl ClientCore {
             _ => return Err(ContentError::Empty.into()),
         }
         Ok(attributes)
+    }
+
+    /// Fails if the others would ignore a change, because its target `seq` lies below this user's floor.
+    fn check_floor(&mut self, change: &Content, seq: Seq, to: &Target, now: Now) -> Result<(), Incomplete> {
+        match self.keys_at(now).map(|(keys, mut turn)| keys.own_limit(to, change, &mut turn)) {
+            Some(Poll::Pending) => Err(Incomplete::Target),
+            Some(Poll::Ready(limit)) if seq <= limit => Err(ContentError::BeforeNewKeys.into()),
+            _ => Ok(()),
+        }
+    }
+
+    /// Does the same for a complete draft. A repeated message has its readers compared instead.
+    fn check_floor_again(
+        &mut self,
+        content: &Content,
+        number: MessageNumber,
+        to: &Target,
+        now: Now,
+    ) -> Result<(), Incomplete> {
+        let Some(target) = content.target().filter(|_| !self.outbox.is_repeat(number)) else {
+            return Ok(()); // It is no change, or is repeated.
+        };
+        let Some(name) = self.resolve(target, number, to)? else { return Ok(()) }; // A complete draft names its target.
+        match self.target_facts(to, &name) {
+            Poll::Pending => Err(Incomplete::Target),
+            Poll::Ready(facts) => facts.map_or(Ok(()), |facts| self.check_floor(content, facts.seq, to, now)),
+        }
     }
 
     /// Returns the message that a reference in the message `draft` names, `None` if that was never committed.

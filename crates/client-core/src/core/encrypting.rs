@@ -30,9 +30,6 @@ impl ClientCore {
             }
             Outbound::Plain if place.unsent.body.kind() != BodyKind::DRAFT => return Form::Plain,
             Outbound::Plain => self.fail(number, ContentError::NotEncrypted),
-            Outbound::Encrypt if encryption.keys.is_of_former_identity(me, &place.unsent.body) => {
-                self.fail(number, ContentError::BeforeNewKeys);
-            }
             Outbound::Encrypt => self.encrypt(&place.unsent.clone(), now),
             Outbound::Wait => self.outbox.wait_for_keys(&place.unsent.to.clone()),
         }

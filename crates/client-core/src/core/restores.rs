@@ -65,6 +65,9 @@ impl ClientCore {
     /// Starts over on a new connection, after a restore that the server has not reported. The inbox entry `before` is from
     /// before it.
     pub(super) fn restore_found(&mut self, before: Offset, now: Now) {
+        if let Some(encryption) = self.encryption.as_mut().filter(|_| self.inbox.is_accepted()) {
+            encryption.keys.cursor_moved(self.inbox.server_offset());
+        }
         self.give_up(None, now);
         self.start_over(ErrorCode::CursorInvalid.into(), now);
         self.journal_work().repair_all(before, now);
@@ -77,6 +80,10 @@ impl ClientCore {
         self.journal_work().forget_ended(agreed);
         if !self.link.is_ready() || !self.inbox.is_accepted() {
             return; // The sync may still show a restore.
+        }
+        if self.journal_work().take_generation() && self.inbox.take_unchecked() {
+            // No entry is known to be from before the restore.
+            return self.restore_found(Offset::ZERO, now);
         }
         self.journal_work().check_awaited_entries(now.monotonic);
         self.pump_repairs(now);

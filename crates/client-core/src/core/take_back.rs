@@ -3,6 +3,7 @@
 
 use iris_client_base::new_message_id;
 use iris_client_keys::Turn;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, ErrorCode, MessageId, TakeBack};
 
 use crate::{ClientCore, Content, Draft, MessageNumber, Now, Reference};
@@ -38,7 +39,11 @@ impl ClientCore {
             code,
             ErrorCode::NotAccepted | ErrorCode::UnknownUser | ErrorCode::NotMember | ErrorCode::NotAllowed
         );
-        let unsent = self.outbox.unsent(number).filter(|_| may_not_write && self.has_format_3).cloned();
+        let unsent = self
+            .outbox
+            .unsent(number)
+            .filter(|_| may_not_write && self.has_format_3 && !is_planted(Bug::TakeBackNotTried))
+            .cloned();
         let (Some(unsent), Some(encryption)) = (unsent, &mut self.encryption) else {
             return false; // No statement would help.
         };

@@ -145,6 +145,7 @@ impl Work<'_> {
                 _ => LossCause::Refused,
             },
             Failure::Content(ContentError::UploadGone) => LossCause::UploadGone,
+            Failure::Content(ContentError::BeforeNewKeys) => LossCause::ReadersChanged,
             Failure::Content(_) => LossCause::Refused,
         };
         self.give_up_repeat(number, cause);

@@ -2,6 +2,8 @@
 //!
 //! The cursor shows a restore only if the device has had an inbox entry since the backup, and an acknowledgement can come before
 //! its entry. Two signs remain: the entry of a message or a removal never comes, or the server gives a message's `seq` to another one.
+//!
+//! Nor can the server check a cursor whose entries have expired. Then a new *generation* of the server is the sign.
 
 use std::collections::BTreeSet;
 
@@ -15,6 +17,7 @@ use super::place::OwnEntry;
 use super::stored;
 
 const AWAITED: &str = "j/awaited";
+const GENERATION: &str = "j/generation";
 
 #[derive(Debug, Default)]
 pub(super) struct Signs {
@@ -26,6 +29,8 @@ pub(super) struct Signs {
     awaited_until: Option<Monotonic>,
     /// Time of the newest message of this device that the inbox has had.
     newest_own_entry: Timestamp,
+    /// The generation in which the server has last accepted the device's cursor.
+    generation: u64,
 }
 
 impl Signs {
@@ -34,6 +39,10 @@ impl Signs {
         stored::read_all(values, AWAITED, &mut |reader| {
             signs.awaited_after = Some(Offset(reader.u64()?));
             signs.stored_after = signs.awaited_after;
+            Ok(())
+        });
+        stored::read_all(values, GENERATION, &mut |reader| {
+            signs.generation = reader.u64()?;
             Ok(())
         });
         signs
@@ -50,6 +59,16 @@ impl Signs {
 }
 
 impl Work<'_> {
+    /// Records the generation of a server that has accepted the cursor. Returns `true` if it has risen.
+    pub(crate) fn take_generation(&mut self) -> bool {
+        let known = self.journal.signs.generation;
+        let told = self.keys.as_ref().and_then(|keys| keys.generation()).map(u64::from);
+        let Some(generation) = told.filter(|told| *told != known) else { return false }; // There is no news.
+        self.journal.signs.generation = generation;
+        stored::put(self.outputs, GENERATION.to_owned(), |writer| _ = writer.u64(generation));
+        generation > known
+    }
+
     /// Begins to wait for the inbox entries of the messages and departures that an earlier connection has acknowledged without them.
     pub(super) fn await_entries(&mut self) {
         let signs = &mut self.journal.signs;

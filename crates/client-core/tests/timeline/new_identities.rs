@@ -265,6 +265,29 @@ fn agreement_reaches_behind_a_restore_that_has_lost_key_events() {
 }
 
 #[test]
+fn user_whose_identity_a_restore_has_lost_starts_over_and_is_admitted_by_a_device_that_never_knew_it() {
+    let mut world = world_with_timelines(&["alice"]);
+    let backup = world.server.clone();
+    let bob = add(&mut world, "bob", "phone");
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "first");
+    world.turn_off(bob);
+    world.restore_server(backup);
+    world.calm();
+    // Alice's phone has begun a key log that names Bob's lost identity. Her laptop cannot know that one.
+    let laptop = approved(&mut world, ALICE, "laptop");
+    say(&mut world, ALICE, &to("bob"), "second");
+    world.turn_off(ALICE);
+    let new = add(&mut world, "bob", "new");
+    world.calm();
+    say(&mut world, new, &to("alice"), "again");
+    say(&mut world, laptop, &to("bob"), "welcome back");
+    assert!(
+        history(&mut world, new, &to("alice")).ends_with(&["again".to_owned(), "welcome back".to_owned()])
+    );
+}
+
+#[test]
 fn long_history_comes_in_several_boxes() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     write(&mut world, ALICE, &to("bob"), "first");

@@ -149,7 +149,7 @@ impl Server {
             (KeyEventNumber(all.len() as u64), KeyEventNumber(created.map_or(0, |at| at as u64 + 1)));
         let events: Vec<KeyEvent> = all[range].iter().map(|(event, _)| event.clone()).collect();
         self.key_log(read.target.conversation(user)).read += events.len();
-        Ok(Answer::Keys(KeyAnswer::KeyLog(KeyLogPage { last, created, events })))
+        Ok(Answer::Keys(KeyAnswer::KeyLog(KeyLogPage { last, created, events, undelivered: Vec::new() })))
     }
 
     fn put_key_event(

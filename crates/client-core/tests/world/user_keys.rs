@@ -176,6 +176,7 @@ impl UserKeys {
             user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
             invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
             serves_groups_of: None,
+            generation: 0,
             revoked: self.revoked.clone().into_iter().collect(),
         })
     }

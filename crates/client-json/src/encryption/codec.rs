@@ -22,6 +22,7 @@ impl EventCodec {
             can_agree: change.can_agree.then_some(true),
             added: (!change.added.is_empty()).then(|| names(&change.added)),
             agreed_by: change.agreed_by.as_ref().map(UserId::to_string),
+            undelivered_after: change.undelivered_after.map(|seq| seq.0),
         });
         Event::KeysChanged(event::KeysChanged { conversation, with, group, changes: changes.collect() })
     }

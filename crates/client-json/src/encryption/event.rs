@@ -170,6 +170,10 @@ pub struct KeyChange {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub agreed_by: Option<String>,
+    /// The messages behind this `seq` and up to `after` have never reached the user, whatever later receipts say.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub undelivered_after: Option<u64>,
 }
 
 /// Reason why a message stays in the outbox. `name` is for programs, and `reason` is a sentence for the user.

@@ -141,11 +141,22 @@ pub struct KeyChange {
     pub added: Vec<UserId>,
     /// The member who has given earlier messages back.
     pub agreed_by: Option<UserId>,
+    /// The messages behind this one and up to `after` have never reached the user, whatever later receipts say.
+    pub undelivered_after: Option<Seq>,
 }
 
 impl KeyChange {
     #[must_use]
     pub const fn new(user: UserId, at: Timestamp, after: Seq) -> Self {
-        Self { user, at, after, is_past_closed: false, can_agree: false, added: Vec::new(), agreed_by: None }
+        Self {
+            user,
+            at,
+            after,
+            is_past_closed: false,
+            can_agree: false,
+            added: Vec::new(),
+            agreed_by: None,
+            undelivered_after: None,
+        }
     }
 }

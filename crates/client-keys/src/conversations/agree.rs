@@ -21,7 +21,9 @@ use crate::{EncryptionFailure, KeyChange, Keys, Turn};
 impl Conversation {
     /// Adds to the last change of each user's keys what has become of the earlier messages.
     pub(super) fn describe_past(&self, w: &Work<'_>, changes: &mut [KeyChange]) {
-        let Some(mut terms) = self.admissions.clone().filter(|_| !changes.is_empty()) else { return };
+        let Some(mut terms) = self.admissions.clone().filter(|_| !changes.is_empty()) else {
+            return; // There is no line, or nothing is encrypted yet.
+        };
         // The line is shown before a key event has admitted the new identity.
         for (user, admission) in &mut terms.users {
             let mark = w.users.lists().get(user).map(ListMark::of);
@@ -35,13 +37,15 @@ impl Conversation {
             change.is_past_closed = floors.has_lost(&change.user);
             change.can_agree = is_member && floors.offer(w.me, &change.user).is_some();
             change.added = floors.heirs(&change.user).cloned().collect();
+            change.undelivered_after =
+                self.floors.undelivered.get(&change.user).copied().filter(|seq| *seq < change.after);
             change.agreed_by = floors.agreed_by(&change.user).cloned();
         }
     }
 
     /// Takes the next step of an agreement, by changing the admissions `next`. Returns `true` if it needs a key event.
     pub(super) fn plan_agreement(&mut self, w: &mut Work<'_>, next: &mut Admissions) -> Step<bool> {
-        let Some(mut agreement) = self.agreement.take() else { return Ok(false) };
+        let Some(mut agreement) = self.agreement.take() else { return Ok(false) }; // None is under way.
         let result = self.advance_agreement(w, &mut agreement, next);
         self.agreement = Some(agreement);
         result
@@ -75,9 +79,11 @@ impl Conversation {
             admission.since = Some(if admission.since > Some(since) { since } else { self.next() });
             // The admissions from before a restore bound what this device shares, but its own user can widen them.
             if let Some(trusted) = self.trusted.as_mut().and_then(|it| it.admissions.users.get_mut(user)) {
+                let before = *trusted;
                 trusted.list = Some(mark);
                 trusted.since = trusted.since.map(|old| old.min(since));
-                self.unsaved.admissions = true;
+                // The plan is made again in every turn that waits, and each store causes a turn.
+                self.unsaved.admissions |= *trusted != before;
             }
             agreement.below = Some(self.floors.of.epoch(user));
             agreement.heirs =
@@ -138,7 +144,7 @@ impl Conversation {
 
     /// Returns the root keys for a user's history box in the next key event.
     pub(super) fn history_box(&self, user: &UserId, from: KeyEventNumber) -> Vec<RootKey> {
-        let Some(agreement) = &self.agreement else { return Vec::new() };
+        let Some(agreement) = &self.agreement else { return Vec::new() }; // Only an agreement has one.
         // The key log was checked only for the user to whom the agreement goes.
         let is_granted = |root: &&RootKey| {
             root.key_event() >= from

@@ -101,6 +101,18 @@ impl Conversation {
         });
     }
 
+    /// Reports a key event whose MLS content has failed. If the server lacks entries of device lists that its admissions name,
+    /// as after a restore, the cause may be those entries' devices.
+    fn report_failed_content(&self, w: &mut Work<'_>, signed: &Signed<'_>) {
+        let members = signed.admissions.users.iter().filter(|(_, terms)| terms.since.is_some());
+        let mut unknown =
+            members.filter(|(user, terms)| terms.list.is_some_and(|mark| !knows(w.users, user, mark)));
+        match unknown.next() {
+            Some((user, _)) => w.cx.report_cut_list(user.clone()),
+            None => self.report_invalid(w, signed.event),
+        }
+    }
+
     /// Has the device list of `user` read, unless that was done after the key event was.
     pub(super) fn read_list(&self, w: &mut Work<'_>, user: &UserId) -> Step {
         let since = self.reading.since.unwrap_or(Moment::START);
@@ -128,7 +140,7 @@ impl Conversation {
             Ok(next) => next,
             Err(Failure::Halt(halt)) => return Err(halt.into()),
             Err(Failure::Invalid) => {
-                self.report_invalid(w, event);
+                self.report_failed_content(w, &signed);
                 None
             }
         };
@@ -287,7 +299,7 @@ impl Conversation {
             w.cx.report_cut_list(user);
         }
         self.carry_floors(w, event, header.is_first(), &admissions);
-        self.carry_identities(w, &admissions);
+        self.carry_identities(w, event.seq, &admissions);
         self.carry_known_users(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
         self.carry_trust(w, event.number, header.signer(), &admissions);

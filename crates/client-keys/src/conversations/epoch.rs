@@ -78,7 +78,9 @@ impl Conversation {
     /// Deletes the sender keys of the key epochs that the inbox has passed, and of those that are too old or too many.
     pub(super) fn drop_passed_epochs(&mut self, w: &mut Work<'_>) {
         while let Some((&number, Epoch { end: Some((_, (seq, at))), .. })) = self.epochs.first_key_value() {
-            let is_passed = *seq <= self.record.seen && !self.waiting.is_retrying();
+            // After a restore, the same `seq` can be that of a message which is still to come.
+            let is_passed =
+                *seq <= self.record.seen && !self.waiting.is_retrying() && !w.users.may_miss_restore();
             if !is_passed
                 && w.cx.agreed.millis_since(*at) < EPOCH_KEPT_MS
                 && self.epochs.len() <= KEPT_EPOCHS_MAX

@@ -6,16 +6,16 @@
 
 use std::task::Poll;
 
-use iris_client_base::{Content, Draft, Reference};
-use iris_e2ee::{Admissions, ListMark, Succession};
+use iris_client_base::{Content, Reference};
+use iris_e2ee::{Admissions, CollectTree, ListMark, Succession};
 use iris_types::keys::{KeyEvent, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, KeyEventNumber, Seq, Target, UserId};
+use iris_types::{KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::{Failure, lists_of};
 use super::follow::begins_epoch;
-use super::halt::Step;
+use super::halt::{Halt, Step};
 use super::state::floors::KnownFloors;
 use super::state::reading::Replay;
 use super::state::resets::Identity;
@@ -60,6 +60,16 @@ impl Conversation {
         self.resets.unstored.is_due |= !self.resets.ended.is_empty();
     }
 
+    /// Takes the members whom messages have not reached from a page of the key log.
+    pub(super) fn take_undelivered(&mut self, members: &[(UserId, Seq)]) {
+        let members = members.iter().cloned().collect_tree();
+        if self.floors.undelivered != members {
+            self.floors.undelivered = members;
+            self.unsaved.admissions = true;
+            self.resets.unstored.is_due = true;
+        }
+    }
+
     /// Begins the floors at the current admissions, for a device that has not derived them or cannot rely on them.
     pub(super) fn begin_floors(&mut self) {
         if let Some(admissions) = &self.admissions {
@@ -99,6 +109,9 @@ impl Conversation {
 
     /// Halts until the device has the floors of the whole key log, or knows that the server does not show them.
     pub(super) fn complete_floors(&mut self, w: &mut Work<'_>) -> Step {
+        if self.admissions.is_none() && self.is_following() {
+            return Err(Halt::Server); // The device has yet to reach the key epoch at which it begins.
+        }
         if self.lacks_floors() {
             let mut replay = std::mem::take(&mut self.reading.replay);
             let result = self.replay(w, &mut replay);
@@ -176,23 +189,16 @@ impl Conversation {
 }
 
 impl Keys {
-    /// Returns `true` if an edit or a reaction was checked against the floors of a former identity of this user, and has waited
-    /// in the outbox since. Its target is then below the floor.
+    /// Returns `true` if this device knows of an earlier identity of its user.
     #[must_use]
-    pub fn is_of_former_identity(&self, me: &UserId, body: &Body) -> bool {
-        let own = self.users.own().filter(|_| !self.users.former_lists(me).is_empty());
-        own.and_then(|own| own.list.time_of(1)).is_some_and(|began| {
-            match Draft::of(body).map(|draft| draft.content) {
-                Some(Content::Edit { version, .. } | Content::Reaction { version, .. }) => version < began.0,
-                _ => false, // The server refuses a deletion.
-            }
-        })
+    pub fn has_started_over(&self, me: &UserId) -> bool {
+        !self.users.former_lists(me).is_empty()
     }
 
     /// Returns the last message in a conversation that the others will not let this device's `change` reach.
     pub fn own_limit(&mut self, to: &Target, change: &Content, turn: &mut Turn<'_>) -> Poll<Seq> {
         let me = turn.me;
-        let needs_floors = !self.users.former_lists(me).is_empty() || is_foreign_deletion(me, change);
+        let needs_floors = self.has_started_over(me) || is_foreign_deletion(me, change);
         let Some(identity) =
             self.users.own().filter(|_| needs_floors).map(|own| ListMark::of(own.list).identity)
         else {

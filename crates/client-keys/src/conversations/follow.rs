@@ -104,6 +104,7 @@ impl Conversation {
     }
 
     fn take_page(&mut self, w: &mut Work<'_>, page: KeyLogPage) {
+        self.take_undelivered(&page.undelivered);
         let is_continued = self.reading.search.is_some();
         // Version 0.2 has stored the hash alone.
         let begins_with = |(number, known): (KeyEventNumber, [u8; 32])| {
@@ -222,7 +223,10 @@ impl Conversation {
         if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {
             admissions.users.retain(|user, _| !self.record.departed.contains(user));
             self.trusted.iter().for_each(|trusted| trusted.limit(&mut admissions));
-            self.trusted = Some(Trusted { admissions, last, is_applied: false });
+            self.trusted = Some(Trusted { admissions, last, is_applied: false, own_from: None });
+        }
+        if let Some(trusted) = &mut self.trusted {
+            trusted.own_from = None;
         }
         self.floors.replace(KnownFloors::default());
         let old = std::mem::take(self.change());

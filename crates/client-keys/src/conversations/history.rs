@@ -1,6 +1,6 @@
 //! Decrypts pages of history with root keys, before their queries get them.
 
-use iris_client_base::{Content, QueryNumber, placeholder};
+use iris_client_base::{Content, QueryNumber, no_key_after_loss, placeholder};
 use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::request::HistoryPage;
 use iris_types::{
@@ -11,6 +11,7 @@ use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted};
 use super::halt::{Halt, Step};
 use super::held::{HeldPage, Patience, Sought};
+use super::marks::follows_loss;
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
 use super::take_back::has_statement;
@@ -55,6 +56,10 @@ impl Conversation {
                     self.open_statement(w, &entry.from, entry.sent_at, &mut entry.body, &held.patience)?;
                 }
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
+            }
+            // A timeline can still have the text, and cannot find out any more which device has signed it.
+            if entry.body.kind() == BodyKind::NO_KEY && follows_loss(w, &entry.from, entry.sent_at) {
+                entry.body = no_key_after_loss();
             }
             entry.body = inherit(entry.body.clone(), &delivered);
             held.done += 1;

@@ -3,7 +3,7 @@
 //! A restore shows in the cursor only if the device has had an inbox entry since the backup, and key events cause none. The
 //! restored server gives their numbers to others, and would accept a message or a re-key that nobody can decrypt. Its key backup
 //! would keep the wrong root key. A key event is safe once a message of the inbox has named it, because a backup without the key
-//! event also lacks that entry.
+//! event also lacks that entry. A message that the device cannot decrypt does not count: it may name another key event of that number.
 
 use iris_types::{ConversationId, KeyEventNumber, Target, UserId};
 

@@ -5,9 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use iris_e2ee::{Admissions, CollectTree, Decrypted, IdentityHash, Member, MlsGroup, RootKey, Withdrawal};
-use iris_types::UserId;
+use iris_client_base::marked_as_doubtful;
+use iris_e2ee::{
+    Admissions, CollectTree, Decrypted, DeviceList, IdentityHash, Member, MlsGroup, RootKey, Withdrawal,
+};
 use iris_types::planted::{Bug, is_planted};
+use iris_types::{Body, Timestamp, UserId};
 
 use super::apply::lists_of;
 use super::encrypted::{Encrypted, Source};
@@ -81,6 +84,18 @@ impl Conversation {
         };
         group.members().filter(is_withdrawn).map(|leaf| leaf.user.clone()).collect_tree()
     }
+}
+
+/// Returns the body that the device has kept of a message whose root key a restore has lost. Only that key would show which
+/// device has signed it. So it is marked if a device of its author was lost by then.
+pub(super) fn mark_kept(w: &Work<'_>, message: &Encrypted<'_>, body: Body) -> Body {
+    if follows_loss(w, message.from, message.sent_at) { marked_as_doubtful(body) } else { body }
+}
+
+/// Returns `true` if a device that `user` has lost can have written a message at this time.
+pub(super) fn follows_loss(w: &Work<'_>, user: &UserId, sent_at: Timestamp) -> bool {
+    let mut losses = lists_of(w.users, user).into_iter().filter_map(DeviceList::first_loss);
+    losses.any(|since| since <= sent_at || w.users.is_strict())
 }
 
 /// Returns the identity as whose device the admissions have `device`. `None` if they lack it, or show it as withdrawn.

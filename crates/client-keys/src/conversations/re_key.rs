@@ -236,8 +236,9 @@ impl Conversation {
             let is_member = roster.is_member(user);
             // A restore can have cut the list of a former identity, whose lost entries nobody will send again.
             let is_former = |mark: ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
-            let is_unknown =
-                admission.list.is_some_and(|mark| !knows(w.users, user, mark) && !is_former(mark));
+            let is_unknown = admission.list.is_some_and(|mark| {
+                !knows(w.users, user, mark) && !is_former(mark) && !self.is_succeeded(w, user, mark)
+            });
             let list =
                 w.users.lists().get(user).filter(|_| !is_unknown && (is_member || admission.list.is_none()));
             if is_member {
@@ -257,6 +258,16 @@ impl Conversation {
             has_changed |= before.is_none_or(|before| before.since != admission.since);
         }
         has_changed
+    }
+
+    /// Returns `true` if an identity that is new to this conversation asks to take the place of the unknown one of `mark`. A
+    /// restore has then lost that one, and its user has started over before a device could upload it again.
+    fn is_succeeded(&self, w: &Work<'_>, user: &UserId, mark: ListMark) -> bool {
+        w.users.lists().get(user).is_some_and(|list| {
+            !mark.names(list)
+                && self.floors.of.end_of(user, ListMark::of(list).identity).is_none()
+                && self.record.requests.values().any(|request| list.has(&request.device))
+        })
     }
 
     /// Returns the devices that need a Welcome, and those that have to leave the MLS group.
@@ -349,7 +360,11 @@ impl Conversation {
             Some(old) => old.check_next(next, self.next(), signer, &lists),
             None => next.check_signer(signer, &lists).map(drop),
         };
-        checked.map_err(|_| Halt::Waits(WaitReason::NotAdmitted))?;
+        if checked.is_err() {
+            // The admissions may name an identity of this user that a restore has lost. Only another member can replace it.
+            self.change().welcome_needed_in = self.record.epoch;
+            return Err(Halt::Waits(WaitReason::NotAdmitted));
+        }
         let remove: Vec<Member> = remove.iter().cloned().collect();
         let (kind, prepared) = match &self.group {
             Some(group) => (KeyEventKind::REKEYED, group.re_key(self.last(), add, &remove, w.cx.random)),
@@ -383,8 +398,10 @@ impl Conversation {
         if let Some(agreement) = &mut self.agreement {
             agreement.roots.drain(..std::mem::take(&mut agreement.planned));
         }
-        if let Some(trusted) = self.trusted.as_mut().filter(|_| self.admissions.is_none()) {
-            trusted.is_applied = true;
+        let number = self.next();
+        if let Some(trusted) = &mut self.trusted {
+            trusted.is_applied |= self.admissions.is_none();
+            trusted.own_from.get_or_insert(number);
         }
         if renews {
             self.change().must_re_key = false;

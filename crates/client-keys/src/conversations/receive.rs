@@ -16,6 +16,7 @@ use super::encrypted::{Decryption, Encrypted, Source};
 use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::held::{Arrival, HeldInbox, Patience};
+use super::marks::mark_kept;
 use super::state::{Conversation, Record, Work};
 use super::take_back::has_statement;
 use crate::{Alarm, EncryptionStatus, Keys, Outputs, Turn};
@@ -62,7 +63,10 @@ impl Conversation {
         };
         if !matches!(result, Some(Decryption::Final(..))) {
             match w.cx.kept.body(self.id, message, w.cx.outputs) {
-                Ok(Some(body)) => result = Some(Decryption::Final(body, None)),
+                Ok(Some(body)) => {
+                    self.kept_text_read(w, message.from, message.seq);
+                    result = Some(Decryption::Final(mark_kept(w, message, body), None));
+                }
                 Err(halt) if has_time => return Err(halt),
                 _ => {}
             }
@@ -89,6 +93,7 @@ impl Conversation {
             if self.repeats_outside(named, &hash) { Some(self.reject(w, &encrypted)) } else { result };
         if let Some(Decryption::Final(_, Some(mark))) = result {
             self.change().named = self.record.named.max(named);
+            self.record.witnessed = self.record.witnessed.max(named);
             if let Some(epoch) = self.epoch_of(named).filter(|epoch| epoch.contradicts(mark, gap_at)) {
                 epoch.is_contradicted = true;
                 w.alarm(Alarm::TranscriptMismatch { conversation, seq, from: message.from.clone() });
@@ -101,8 +106,15 @@ impl Conversation {
         if self.group.is_none() && named >= self.record.epoch {
             self.change().welcome_needed_in = self.record.epoch;
         }
+        let has_waited = self.waiting.interrupted.remove(&message.id);
         let body = match result {
-            Some(Decryption::Final(body, _)) => body,
+            Some(Decryption::Final(body, _)) => {
+                if has_waited {
+                    let body = inherit(body.clone(), &message.body);
+                    w.cx.report_decrypted(InboxMessage { body, ..message.clone() });
+                }
+                body
+            }
             result => self.wait_for_keys(w, message.clone(), result.as_ref()),
         };
         message.body = inherit(body, &message.body);
@@ -139,7 +151,6 @@ impl Conversation {
                 // The `seq` of a key event is not signed.
                 let after = &mut self.change().encrypted_after;
                 *after = after.map(|after| after.min(Seq(seq.0.saturating_sub(1))));
-                self.record.witnessed = self.record.witnessed.max(named);
                 self.epoch_of(named).into_iter().for_each(|epoch| epoch.add(seq, id, author, &hash))
             }
             None => self.miss_message(seq),
@@ -296,6 +307,9 @@ impl Keys {
                 at.and_then(|at| conversation.own_hashes.remove(at)).map(|(_, named, hash)| (named, hash));
             // A copy may also have encrypted it again, after a later key event.
             let body = body.filter(|(named, _)| !conversation.has_ended_before(*named, seq));
+            if let Some((named, _)) = body.filter(|(named, _)| *named <= conversation.last()) {
+                conversation.change().witnessed = conversation.record.witnessed.max(named);
+            }
             conversation.passed(w, (seq, id, w.me), body);
         });
     }

@@ -22,6 +22,15 @@ impl Conversation {
         self.identity_ended(user, identity_of(identity), seq);
     }
 
+    /// Records a text whose signature the device cannot check any more. It is from the identity that the admissions name.
+    pub(super) fn kept_text_read(&mut self, w: &Work<'_>, user: &UserId, seq: Seq) {
+        let mark = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user)?.list);
+        let is_former = |mark: &ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
+        if let Some(mark) = mark.filter(is_former) {
+            self.identity_ended(user, mark.identity, seq);
+        }
+    }
+
     /// Records the time of a message in the history.
     pub(super) fn history_read(&mut self, sent_at: Timestamp) {
         if matches!(self.target, Target::User(_)) && self.resets.oldest.is_none_or(|oldest| sent_at < oldest)
@@ -32,14 +41,17 @@ impl Conversation {
         }
     }
 
-    /// Records the identities that `next` replaces, and the former ones that it still names.
-    pub(super) fn carry_identities(&mut self, w: &Work<'_>, next: &Admissions) {
+    /// Records the identities that `next` replaces behind the message `seq`, and the former ones that it still names.
+    pub(super) fn carry_identities(&mut self, w: &Work<'_>, seq: Seq, next: &Admissions) {
         for (user, admission) in &next.users {
             let before = self.admissions.as_ref().and_then(|before| before.users.get(user));
             let replaced = before.filter(|it| it.has_other_identity(admission.list)).and_then(|it| it.list);
             let is_former = |mark: &ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
             for mark in replaced.into_iter().chain(admission.list.filter(is_former)) {
                 self.end_noticed(user, mark.identity);
+            }
+            if let Some(mark) = replaced {
+                self.identity_ended(user, mark.identity, seq);
             }
         }
     }

@@ -99,7 +99,10 @@ impl Keys {
             return Outbound::TakeBack(statement);
         }
         // Such a server would take a ciphertext without comparing it with the key log.
-        if self.requests.is_server_old && !keys.conversation(id, to).writes_plain_text() {
+        // And a device without a valid key does not sync, so it cannot know if a restore has outdated its ciphertext.
+        let is_unchecked =
+            self.requests.is_server_old || self.users.own().is_none() && keys.ciphertext(unsent).is_some();
+        if is_unchecked && !keys.conversation(id, to).writes_plain_text() {
             self.want_keys(to, turn.me);
             return Outbound::Wait;
         }

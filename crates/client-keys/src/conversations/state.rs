@@ -131,7 +131,7 @@ pub(super) struct Record {
     pub(super) named: KeyEventNumber,
     /// The newest messages that have passed the inbox without sender keys: the named key event, and the beginning of the hash.
     pub(super) outside: VecDeque<(KeyEventNumber, [u8; 8])>,
-    /// The greatest known key event that any message of the inbox has named: see `log_check.rs`.
+    /// The greatest known key event that an own or a decrypted message of the inbox has named: see `log_check.rs`.
     pub(super) witnessed: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
     pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
@@ -189,6 +189,8 @@ pub(super) struct Trusted {
     pub(super) last: KeyEventNumber,
     /// `true` once all other users count as departed.
     pub(super) is_applied: bool,
+    /// The first key event that this device has signed since. No root key from there on can be one of the lost key log.
+    pub(super) own_from: Option<KeyEventNumber>,
 }
 
 impl Trusted {
@@ -199,6 +201,12 @@ impl Trusted {
 
     /// Returns the first key epoch whose root key a user may get with the identity `list`, whatever a key log says.
     pub(super) fn first_epoch(&self, user: &UserId, list: Option<ListMark>) -> KeyEventNumber {
+        let granted = self.granted_before(user, list);
+        self.own_from.map_or(granted, |own| own.min(granted))
+    }
+
+    /// Returns the first key epoch of the lost key log that these admissions grant to a user with the identity `list`.
+    fn granted_before(&self, user: &UserId, list: Option<ListMark>) -> KeyEventNumber {
         let admission = self.admissions.users.get(user).copied().unwrap_or_default();
         self.or_later(
             admission.since.or(self.admissions.history_from).filter(|_| !admission.has_other_identity(list)),
@@ -208,7 +216,8 @@ impl Trusted {
     /// Takes from `admissions` the grants of root keys that these do not have.
     pub(super) fn limit(&self, admissions: &mut Admissions) {
         for (user, admission) in &mut admissions.users {
-            admission.since = admission.since.map(|since| since.max(self.first_epoch(user, admission.list)));
+            admission.since =
+                admission.since.map(|since| since.max(self.granted_before(user, admission.list)));
         }
         admissions.history_from =
             admissions.history_from.map(|from| from.max(self.or_later(self.admissions.history_from)));
@@ -416,6 +425,7 @@ impl Conversation {
             // Root keys are shared by the new admissions, so the re-key comes first.
             helped = helped.and(match write {
                 Some(Err(Halt::Server)) => Ok(()),
+                _ if w.users.may_be_unlisted() => Err(Halt::Server),
                 Some(Err(Halt::Until(_))) => self.ask_for_keys(w),
                 _ => self.answer_requests(w).and_then(|()| self.ask_for_keys(w)),
             });

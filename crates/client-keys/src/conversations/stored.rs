@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
+//! | `/own from` | [`Trusted::own_from`] |
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
@@ -78,6 +79,9 @@ impl Conversation {
         if unsaved.admissions {
             store(self.name("admissions"), self.admissions.as_ref().map(|value| encode(|w| value.put(w))));
             store(self.name("trusted"), self.trusted.as_ref().map(|value| encode(|w| value.put(w))));
+            if let Some(trusted) = &self.trusted {
+                store(self.name("own from"), trusted.own_from.map(|number| encode(|w| number.put(w))));
+            }
             store(self.name("boxes"), Some(encode(|w| self.boxes.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
@@ -104,6 +108,9 @@ impl Conversation {
         let mut this = Self { record, ..Self::new(id, target) };
         this.admissions = take(values, "admissions", decode);
         this.trusted = take(values, "trusted", decode);
+        if let Some(trusted) = &mut this.trusted {
+            trusted.own_from = take(values, "own from", decode);
+        }
         this.resets = take(values, "resets", decode).unwrap_or_default();
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
@@ -186,9 +193,9 @@ structs! {
     }
     Ciphertext { id, body, after }
     OpenRequest { device, wishes, shared }
-    Trusted { admissions, last, is_applied }
+    Trusted { admissions, last, is_applied; own_from: None }
     KnownRoots { trusted_up_to, hashes, headers }
-    KnownFloors { of, from, followed_from, is_complete, trail, remembered }
+    KnownFloors { of, from, followed_from, is_complete, trail, remembered, undelivered }
     KnownUsers { users }
     KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }

@@ -12,7 +12,7 @@ use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Seq, UserId};
 
 use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted, Source};
-use super::halt::Step;
+use super::halt::{Halt, Step};
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
 use super::stored::encode_waiting;
@@ -64,6 +64,7 @@ impl Conversation {
         // The server may have lost the requests, or their answers.
         let record = self.change();
         (record.asked_roots, record.repeats) = Default::default();
+        self.waiting.interrupted = self.waiting.messages.values().map(|(it, _)| it.id).collect_tree();
         while let Some((&seq, _)) = self.waiting.messages.first_key_value() {
             self.stop_waiting(w, seq);
         }
@@ -85,7 +86,6 @@ impl Conversation {
                 self.waiting.pass = None;
                 self.shared_roots.clear();
                 self.forget_answered();
-                self.drop_passed_epochs(w);
                 break;
             };
             let seq = message.seq;
@@ -98,12 +98,16 @@ impl Conversation {
             }
             self.waiting.pass = seq.next().map(|next| (since, next));
         }
+        self.drop_passed_epochs(w);
         self.waiting.expected_from = self.keys_expected_from(w);
         let repeats = self.record.repeats;
         if self.waiting.is_empty() || repeats >= ROOT_KEY_REPEATS_MAX {
             self.waiting.repeat_at = None;
         } else {
             self.waiting.repeat_at.get_or_insert(w.cx.now.plus_millis(ROOT_KEY_REPEAT_MS << (2 * repeats)));
+        }
+        if self.epochs.len() > 1 && w.users.may_miss_restore() {
+            return Err(Halt::Server); // The passed key epochs are dropped after the check.
         }
         Ok(())
     }

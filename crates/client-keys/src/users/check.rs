@@ -68,6 +68,8 @@ pub(super) struct Check {
     pub(super) repaired_after: Option<u32>,
     /// `true` once a check of this connection has read the device list.
     pub(super) has_read: bool,
+    /// The server's generation, once this connection has read the device list.
+    pub(super) generation: Option<u16>,
     /// `true` if the checks cannot bring about what messages wait for, so that those leave without it.
     pub(super) is_stuck: bool,
 }
@@ -88,6 +90,10 @@ impl Check {
 }
 
 impl Users {
+    pub(crate) const fn generation(&self) -> Option<u16> {
+        self.check.generation
+    }
+
     /// Sees to a check that begins after now.
     pub(crate) fn check_again(&mut self) {
         self.check.plan(Monotonic(0));
@@ -108,10 +114,23 @@ impl Users {
             && (!self.check.has_read || self.is_unfinished() && !is_planted(Bug::SentBeforeRecoveryKey))
     }
 
+    /// Returns `true` while the server may lack this device's entry, so that nobody could verify its signature.
+    pub(crate) fn may_be_unlisted(&self) -> bool {
+        !self.check.is_stuck && (!self.check.has_read || self.has_conflict())
+    }
+
+    /// Returns `true` while a device without a key backup may not have noticed a restore. It would never get deleted keys back.
+    pub(crate) const fn may_miss_restore(&self) -> bool {
+        !self.config.key_backup && !self.check.is_stuck && !self.check.has_read
+    }
+
+    fn has_conflict(&self) -> bool {
+        self.lists.records.get(&self.user).is_some_and(|record| record.conflict.is_some())
+    }
+
     /// Returns `true` if the server's device list is not the stored one, the user key is not published, or a new recovery key has
     /// yet to sign.
     fn is_unfinished(&self) -> bool {
-        let has_conflict = self.lists.records.get(&self.user).is_some_and(|record| record.conflict.is_some());
         let lacks_user_key = |own: Own<'_>| self.config.key_backup && own.list.user_key_entry().is_none();
         let lacks_signature = |own: Own<'_>| {
             self.keys.new_recovery_key.get().is_some_and(|key| {
@@ -119,7 +138,7 @@ impl Users {
                 facts.names(key) && !facts.is_signed_by_recovery_key
             })
         };
-        has_conflict || self.own().is_some_and(|own| lacks_user_key(own) || lacks_signature(own))
+        self.has_conflict() || self.own().is_some_and(|own| lacks_user_key(own) || lacks_signature(own))
     }
 
     pub(super) fn advance_check(&mut self, cx: &mut Context<'_>) {

@@ -1,4 +1,4 @@
-//! Who has created the user's newest groups. A key that the server holds serves only the groups of one bot, and only for as long
+//! The creators of the user's newest groups. A key that the server holds serves only the groups of one bot, and only for as long
 //! after their creation as an invitation key serves.
 //!
 //! ```text

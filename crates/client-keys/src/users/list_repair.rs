@@ -20,7 +20,7 @@ impl Users {
         };
         let same = chain.lists.last().filter(|read| read.identity() == list.identity());
         if same.is_none() && self.keys.state.identity != Some(list.identity()) {
-            return None; // The identity can be a thief's, which the operator has undone by the restore.
+            return None; // The identity can be a thief's.
         }
         let next = same.map_or(0, |read| read.entries().len());
         let after = chain.position;

@@ -83,6 +83,9 @@ impl Users {
             page.as_ref().map(|page| (page.user_key.clone(), page.invitation.clone())).unwrap_or_default();
         let serves_groups_of = page.as_ref().ok().and_then(|page| page.serves_groups_of.clone());
         if let Ok(page) = page {
+            if *user == self.user {
+                self.check.generation = Some(page.generation);
+            }
             self.adopt(user, reading.chain, page, cx);
         }
         self.take_user_keys(user, user_key.as_deref(), invitation.as_deref(), serves_groups_of, cx);

@@ -50,6 +50,10 @@ impl Users {
         }
     }
 
+    pub(crate) fn cursor_moved(&mut self, cursor: Offset) {
+        self.membership.server_cursor = self.membership.server_cursor.max(cursor);
+    }
+
     /// Gives a device that is new or was removed a key, with which it then asks for approval.
     pub(super) fn make_key(&mut self, cx: &mut Context<'_>) {
         let key = DeviceKey::generate(self.user.clone(), self.device.clone(), cx.random);

@@ -107,7 +107,7 @@ async fn list_messages(
 }
 
 /// Returns the user or group by which queries name a conversation.
-async fn target_of(service: &Service, conversation: ConversationId) -> Result<Target, Problem> {
+pub(super) async fn target_of(service: &Service, conversation: ConversationId) -> Result<Target, Problem> {
     if let Some(target) = service.client.target(conversation).await? {
         return Ok(target);
     }

@@ -56,7 +56,7 @@ fn description_is_current_and_each_scope_opens_only_its_routes() {
             routes += 1;
         }
     }
-    assert_eq!(routes, 16);
+    assert_eq!(routes, 17);
 
     let list = output(&mut gateway.command("tokens --state state"));
     assert!(list.lines().count() == 5 && !list.contains("irisgw_"), "{list}");

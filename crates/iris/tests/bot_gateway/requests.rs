@@ -6,10 +6,36 @@ use std::fs;
 use serde_json::{Value, json};
 
 use super::gateway::{Gateway, exchange, server_in};
+use crate::encryption::{done, history, say, start};
 use crate::support::DevServer;
 use crate::support::canary::{CONTROL, DIRECT, IN_GROUP, found, stored};
 use crate::support::curl::Curl;
 use crate::support::pages::wait_until;
+
+#[test]
+fn program_gives_the_earlier_messages_to_somebody_who_has_started_over() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = server_in(folder.path());
+    let gateway = Gateway::start(&server, "");
+    let mut alice = server.chat("alice", "a");
+    alice.wait_for("synced");
+    assert_eq!(gateway.json("POST messages", &json!({"to": "alice", "text": "earlier"})).0, 201);
+    let conversation = alice.wait_for_text("earlier")["conversation"].as_str().unwrap().to_owned();
+    drop(alice);
+
+    let mut alice = start(&server, "alice", "b");
+    alice.wait_until("encryption", |status| status["status"] == "waiting_for_approval");
+    done(&mut alice, "identity_reset", json!({}));
+    say(&mut alice, &json!({"to": "robot"}), "again");
+    gateway.wait_for_event(|event| event["data"]["text"] == "again");
+    let with_robot = json!({"with": "robot"});
+    assert_ne!(history(&mut alice, &with_robot)[0], "earlier");
+    let agreement = format!("PUT conversations/{conversation}/agreements/alice");
+    assert_eq!(gateway.json(&agreement, &Value::Null).0, 204);
+    assert_eq!(gateway.json("POST messages", &json!({"to": "alice", "text": "there"})).0, 201);
+    alice.wait_for_text("there");
+    assert_eq!(history(&mut alice, &with_robot), ["earlier", "again", "there"]);
+}
 
 #[test]
 fn repeated_request_has_one_effect_also_after_a_kill_and_the_server_stores_no_text() {

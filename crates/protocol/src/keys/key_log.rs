@@ -7,7 +7,7 @@ use iris_types::keys::{
 };
 use iris_types::limits::{
     KEY_EVENT_BYTES_MAX, KEY_EVENT_HEAD_BYTES_MAX, KEY_EVENT_NOTIFIED_MAX, KEY_EVENT_PART_BYTES,
-    KEY_EVENT_PARTS_MAX,
+    KEY_EVENT_PARTS_MAX, UNDELIVERED_USERS_MAX,
 };
 use iris_types::{KeyEventNumber, Offset};
 
@@ -16,6 +16,9 @@ use crate::wire::{
     DecodeError, Reader, put_list, put_long, put_name, put_target, put_u16, put_u32, put_u64, target_len,
     user,
 };
+
+/// Tag of the field in a KeyLog frame with the members whom messages have not reached.
+const TAG_UNDELIVERED: u8 = 1;
 
 /// Fields of a PutKeyEvent frame. Answered with Done.
 ///
@@ -121,22 +124,39 @@ impl Payload for ReadKeyLog {
 /// 20  2  number of key events
 /// 22     the key events: number (8), kind (1), length of the author's name (1), author, seq (8), time (8),
 ///        length (4), SHA-256 (32), length of the head (2), head
-///        tagged fields
+///        tagged fields; 1: a list of members whom messages have not reached, each a name and a seq (8)
 /// ```
 impl Payload for KeyLogPage {
     fn put(&self, out: &mut Vec<u8>) {
         put_u64(out, self.last.0);
         put_u64(out, self.created.0);
         put_list(out, &self.events, put_event);
+        if !self.undelivered.is_empty() {
+            let mut field = Vec::new();
+            put_list(&mut field, &self.undelivered, |out, (user, seq)| {
+                put_name(out, user.as_bytes());
+                put_u64(out, seq.0);
+            });
+            out.push(TAG_UNDELIVERED);
+            put_long(out, &field);
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
         let (last, created) = (reader.key_event()?, reader.key_event()?);
         let events = reader.list(EVENT_BYTES_MIN, read_event)?;
+        let mut undelivered = Vec::new();
+        reader.clone().finish_with(|tag, bytes| {
+            if tag == TAG_UNDELIVERED {
+                undelivered = Reader::new(bytes).list(10, |item| Ok((item.user()?, item.seq()?)))?;
+            }
+            Ok(())
+        })?;
         let is_in_bounds = created <= last
+            && undelivered.len() <= UNDELIVERED_USERS_MAX
             && events.is_sorted_by(|one, next| one.number.next() == Some(next.number))
             && events.iter().all(|event| (1..=last.0).contains(&event.number.0));
-        Ok(bounded(is_in_bounds, Self { last, created, events }))
+        Ok(bounded(is_in_bounds, Self { last, created, events, undelivered }))
     }
 }
 

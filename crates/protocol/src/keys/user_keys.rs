@@ -25,6 +25,7 @@ const TAG_INVITATION: u8 = 3;
 /// Tag of the field in a DeviceList frame with the revoked devices.
 const TAG_REVOKED: u8 = 4;
 const TAG_SERVES_GROUPS_OF: u8 = 5;
+const TAG_GENERATION: u8 = 6;
 /// Tag of the empty field in a ReadDeviceList frame which asks for a first key.
 const TAG_WANTS_FIRST_KEY: u8 = 1;
 
@@ -91,7 +92,7 @@ impl Payload for ReadDeviceList {
 /// 16  1  1 when the user is known
 /// 17     list of entries (bytes), list of active devices (names)
 ///        tagged fields: 1 = the user's clients do not encrypt (empty), 2 = user key, 3 = invitation,
-///        4 = list of revoked devices: name, cause (1), 5 = the bot whose groups a held key serves
+///        4 = list of revoked devices: name, cause (1), 5 = the bot whose groups a held key serves, 6 = generation (2)
 /// ```
 impl Payload for DeviceListPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -121,6 +122,10 @@ impl Payload for DeviceListPage {
             out.push(TAG_SERVES_GROUPS_OF);
             put_long(out, bot.as_bytes());
         }
+        if self.generation > 0 {
+            out.push(TAG_GENERATION);
+            put_long(out, &self.generation.to_be_bytes());
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
@@ -131,6 +136,7 @@ impl Payload for DeviceListPage {
         let mut user_key = None;
         let mut invitation = None;
         let mut serves_groups_of = None;
+        let mut generation = 0;
         let mut revoked = Vec::new();
         reader.clone().finish_with(|tag, bytes| {
             // The list is of use without a key, so one of another size counts as absent.
@@ -140,6 +146,7 @@ impl Payload for DeviceListPage {
                 TAG_USER_KEY => user_key = key(),
                 TAG_INVITATION => invitation = key(),
                 TAG_SERVES_GROUPS_OF => serves_groups_of = iris_types::UserId::from_bytes(bytes).ok(),
+                TAG_GENERATION => generation = Reader::new(bytes).u16()?,
                 TAG_REVOKED => revoked = Reader::new(bytes).list(3, read_revoked)?,
                 _ => {}
             }
@@ -156,6 +163,7 @@ impl Payload for DeviceListPage {
             user_key,
             invitation,
             serves_groups_of,
+            generation,
             revoked,
         };
         Ok(bounded(is_in_bounds, page))

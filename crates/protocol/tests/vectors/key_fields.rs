@@ -136,7 +136,7 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
 
 pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
     match answer {
-        KeyAnswer::KeyLog(KeyLogPage { last, created, events }) => {
+        KeyAnswer::KeyLog(KeyLogPage { last, created, events, undelivered }) => {
             let item = |event: &KeyEvent| {
                 json!({
                     "key_event": event.number.0, "kind": event.kind.0, "author": event.author.as_str(),
@@ -145,7 +145,12 @@ pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
                 })
             };
             let items: Value = events.iter().map(item).collect();
-            ("KeyLog", json!({"last": last.0, "created": created.0, "items": items}))
+            let mut fields = json!({"last": last.0, "created": created.0, "items": items});
+            if !undelivered.is_empty() {
+                let item = |(user, seq): &(UserId, Seq)| json!({"user": user.as_str(), "seq": seq.0});
+                fields["undelivered"] = undelivered.iter().map(item).collect();
+            }
+            ("KeyLog", fields)
         }
         KeyAnswer::KeyEventBytes(bytes) => ("KeyEventBytes", json!({"bytes": hex(bytes)})),
         KeyAnswer::DeviceList(page) => ("DeviceList", device_list_to_json(page)),
@@ -181,7 +186,14 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
                 head: item.bytes("head"),
             };
             let (last, created) = (fields.key_event("last"), fields.key_event("created"));
-            KeyAnswer::KeyLog(KeyLogPage { last, created, events: fields.list("items").map(item).collect() })
+            let members = fields.0["undelivered"].as_array().into_iter().flatten().map(Fields);
+            let undelivered = members.map(|member| (member.user("user"), Seq(member.u64("seq")))).collect();
+            KeyAnswer::KeyLog(KeyLogPage {
+                last,
+                created,
+                events: fields.list("items").map(item).collect(),
+                undelivered,
+            })
         }
         "KeyEventBytes" => KeyAnswer::KeyEventBytes(fields.bytes("bytes")),
         "DeviceList" => KeyAnswer::DeviceList(device_list_from_json(fields)),
@@ -231,6 +243,9 @@ fn device_list_to_json(page: &DeviceListPage) -> Value {
             fields[name] = hex(bytes).into();
         }
     }
+    if page.generation > 0 {
+        fields["generation"] = page.generation.into();
+    }
     if let Some(bot) = &page.serves_groups_of {
         fields["serves_groups_of"] = bot.to_string().into();
     }
@@ -257,6 +272,7 @@ fn device_list_from_json(fields: &Fields<'_>) -> DeviceListPage {
         user_key: tagged("user_key"),
         invitation: tagged("invitation"),
         serves_groups_of: fields.0["serves_groups_of"].as_str().map(|bot| UserId::new(bot).unwrap()),
+        generation: fields.0["generation"].as_u64().unwrap_or_default() as u16,
         revoked: revoked
             .map(|item| (item.device(), RevocationCause::from_byte(item.u8("cause")).unwrap()))
             .collect(),

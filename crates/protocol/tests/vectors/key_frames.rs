@@ -9,8 +9,8 @@ use iris_types::files::FileRefusal;
 use iris_types::files::FileTicket;
 use iris_types::hook::{Hook, HookRefusal};
 use iris_types::keys::{
-    ClaimedPrekey, DeviceListPage, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList,
-    ReadKeyLog, RevocationCause,
+    ClaimedPrekey, DeviceListPage, KeyAnswer, KeyLogFrom, KeyLogPage, KeyNotice, KeyRequest, PrekeyCount,
+    ReadDeviceList, ReadKeyLog, RevocationCause,
 };
 use iris_types::request::AnswerKind;
 use iris_types::request::{Answer, Request};
@@ -55,6 +55,16 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         Answer::Hooks(Ok(vec![hook])),
         Answer::FileTicket(Err(FileRefusal::UserQuota)),
         Answer::Hooks(Err(HookRefusal::TooMany)),
+        Answer::Keys(KeyAnswer::KeyLog(KeyLogPage {
+            last: KeyEventNumber(9),
+            created: KeyEventNumber(1),
+            events: Vec::new(),
+            undelivered: vec![(user("bob"), iris_types::Seq(4))],
+        })),
+        Answer::Keys(KeyAnswer::DeviceList(DeviceListPage {
+            generation: 2,
+            ..tagged_device_lists()[0].clone()
+        })),
     ]));
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {
@@ -79,6 +89,7 @@ fn tagged_device_lists() -> [DeviceListPage; 4] {
         user_key: None,
         invitation: None,
         serves_groups_of: None,
+        generation: 0,
         revoked: Vec::new(),
     };
     let causes = [

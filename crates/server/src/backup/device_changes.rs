@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use iris_e2ee::DeviceList;
 use iris_server_limits::{REGISTER_BYTES_MAX, RESTORED_KEY_BYTES_PER_USER_MAX};
 use iris_types::UserId;
 use iris_types::limits::SHARED_VALUE_BYTES_MAX;
@@ -46,11 +45,8 @@ pub(super) fn in_order(records: &[Revocation]) -> Vec<Revocation> {
     for record in records {
         let Revoked::Keys(write) = &record.revoked else { continue };
         let is_value = write.name.is_some();
-        // Clients take any first entry for a new identity, whatever its sender has told the server.
-        if is_value || DeviceList::first(&record.user, &write.bytes).is_err() {
-            let generation = if is_value { write.generation } else { !write.generation };
-            ranked.push(((write.position, is_value, generation, record.at), record));
-        }
+        let generation = if is_value { write.generation } else { !write.generation };
+        ranked.push(((write.position, is_value, generation, record.at), record));
     }
     ranked.sort_by_key(|(rank, _)| *rank);
     let mut registrations: Vec<&Revocation> =
@@ -65,7 +61,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use bytes::Bytes;
-    use iris_e2ee::{DeviceKey, Random};
     use iris_types::{DeviceId, Timestamp};
     use iris_worker::KeyWrite;
 
@@ -106,16 +101,5 @@ mod tests {
         assert_eq!(admitted, RESTORED_KEY_BYTES_PER_USER_MAX / SHARED_VALUE_BYTES_MAX);
         assert!(read.admit(&Revocation { user: UserId::new("anna").unwrap(), ..write.clone() }));
         assert!(read.admit(&Revocation { revoked: Revoked::AllTokens, ..write }));
-    }
-
-    #[test]
-    fn new_identity_is_left_out_although_it_was_appended_as_a_continuation() {
-        let key = DeviceKey::generate(
-            UserId::new("bob").unwrap(),
-            DeviceId::new("thief").unwrap(),
-            &mut Random::from_seed(&[1; 32]),
-        );
-        let first = DeviceList::create(&key, Timestamp(1)).entries()[0].clone();
-        assert_eq!(in_order(&[record(5, 0, None, first.into())]), []);
     }
 }

@@ -430,14 +430,14 @@ impl App {
     }
 
     /// Marks the open conversation as read, if its newest message is visible and the terminal window has the focus. That
-    /// includes the edits and reactions after that message.
+    /// includes the edits and reactions after that message. The mark stays before a message that waits for its key.
     fn mark_read(&mut self) {
         let is_covered = self.panel.is_some() || self.search.is_some();
         let can_mark = self.has_focus && !is_covered && self.link == Link::Connected;
-        let Some(last) = self.view.seen_up_to().filter(|_| can_mark) else { return }; // The end is not seen.
         let Some(thread) = self.open.and_then(|open| self.threads.get_mut(&open)) else {
             return; // No conversation is open.
         };
+        let Some(last) = self.view.seen_up_to(thread.read).filter(|_| can_mark) else { return }; // The end is not seen.
         if thread.standing == MembershipStatus::Invited || last <= thread.read {
             return;
         }

@@ -80,6 +80,8 @@ pub(super) enum Cause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tick {
     Sent,
+    /// A recipient has started over before the message had reached them.
+    Undelivered,
     /// Only some members of a group have received the message. The fields are the number who have, and the number of
     /// all recipients.
     Counted(u32, u32),
@@ -203,8 +205,13 @@ impl Thread {
         self.draft = former.draft;
     }
 
-    pub(super) fn tick(&self, seq: Seq) -> Tick {
-        if self.marks.read >= seq {
+    pub(super) fn tick(&self, seq: Seq, me: &UserId) -> Tick {
+        let skips = |change: &iris_client::KeyChange| {
+            change.undelivered_after.is_some_and(|last| last < seq && seq <= change.after)
+        };
+        if self.key_changes.iter().filter(|change| change.user != *me).any(skips) {
+            Tick::Undelivered
+        } else if self.marks.read >= seq {
             Tick::Read
         } else if self.marks.delivered >= seq {
             Tick::Delivered

@@ -1,6 +1,6 @@
 //! The part of the open conversation's timeline that the screen holds, and the user's place in it.
 
-use iris_client::{Anchor, Item, Seq, Target, TimelinePage};
+use iris_client::{Anchor, BodyKind, Item, ItemKind, Seq, Target, TimelinePage};
 
 /// A bounded number of neighbouring items, which moves with the user. It is read again whenever the conversation changes.
 #[derive(Debug, Default)]
@@ -75,10 +75,12 @@ impl View {
     }
 
     /// Returns the newest seq of the conversation if the screen shows its end.
-    pub(super) fn seen_up_to(&self) -> Option<Seq> {
+    pub(super) fn seen_up_to(&self, read: Seq) -> Option<Seq> {
         let page = self.page.as_ref().filter(|page| self.is_at_end() && !page.has_newer)?;
         let lacks_end = page.is_fetching && page.items.iter().all(|item| item.seq.is_none());
-        (!lacks_end).then_some(page.last_seq)
+        let waits = |item: &&Item| item.kind == ItemKind::Unreadable(BodyKind::ENCRYPTED);
+        let waiting = page.items.iter().filter(waits).filter_map(|item| item.seq).find(|seq| *seq > read);
+        (!lacks_end).then(|| waiting.map_or(page.last_seq, |seq| Seq(seq.0 - 1)))
     }
 
     /// Scrolls up by this number of lines, or down if it is negative.

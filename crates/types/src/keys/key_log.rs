@@ -98,6 +98,9 @@ pub struct KeyLogPage {
     pub created: KeyEventNumber,
     /// Key events with consecutive numbers, ascending.
     pub events: Vec<KeyEvent>,
+    /// The members who have started over before all messages had reached them, each with the last `seq` that had. An agreement
+    /// removes a member. There are at most [`crate::limits::UNDELIVERED_USERS_MAX`].
+    pub undelivered: Vec<(UserId, Seq)>,
 }
 
 /// Request for a range of the bytes of a key event.

@@ -81,6 +81,7 @@ impl KeyAnswer {
                 last: KeyEventNumber(4),
                 created: KeyEventNumber(1),
                 events: vec![event],
+                undelivered: Vec::new(),
             }),
             Self::KeyEventBytes(BYTES),
             Self::DeviceList(DeviceListPage {
@@ -94,6 +95,7 @@ impl KeyAnswer {
                 user_key: None,
                 invitation: None,
                 serves_groups_of: None,
+                generation: 0,
                 revoked: Vec::new(),
             }),
             Self::PrekeyCount(PrekeyCount { next: 6, left: 1, signed: Some([8; 8]) }),

@@ -57,6 +57,8 @@ pub struct DeviceListPage {
     pub invitation: Option<Bytes>,
     /// The bot in whose own groups that key serves although the server holds it. It is the one that manages the user.
     pub serves_groups_of: Option<UserId>,
+    /// A number that rises with each restore of the server. It is 0 in the list of another user.
+    pub generation: u16,
     /// The devices that were revoked last, at most [`crate::limits::DEVICE_LIST_DEVICES_MAX`]. Only the user gets them.
     pub revoked: Vec<(DeviceId, RevocationCause)>,
 }

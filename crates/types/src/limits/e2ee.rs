@@ -68,6 +68,8 @@ pub const KEY_EVENT_PARTS_MAX: usize = (KEY_EVENT_BYTES_MAX - 1) / KEY_EVENT_PAR
 pub const KEY_EVENT_HEAD_BYTES_MAX: usize = 8 * 1_024;
 /// Maximum number of users whose inboxes get a notice of one key event.
 pub const KEY_EVENT_NOTIFIED_MAX: usize = 8;
+/// Members of a conversation for whom the server remembers the messages that had not reached them when they started over.
+pub const UNDELIVERED_USERS_MAX: usize = 32;
 /// Maximum number of requests about keys that a connection may have in flight. It bounds the memory for their answers.
 pub const KEY_REQUESTS_IN_FLIGHT_MAX: usize = 32;
 

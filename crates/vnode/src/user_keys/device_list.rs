@@ -4,13 +4,15 @@ use bytes::Bytes;
 use iris_server_limits::{DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS};
 use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList, USER_KEY_VALUE};
 use iris_types::limits::{DEVICE_LIST_DEVICES_MAX, DEVICE_LIST_ENTRIES_MAX, USER_KEY_BYTES_MAX};
-use iris_types::{ErrorCode, Offset, Timestamp};
+use iris_types::{ErrorCode, Offset, Timestamp, UserId};
 
 use super::invitation::{self, Offer};
 use super::rows::{self, KeyRows};
-use super::{Decision, Situation, Undecided, admit_write, prekeys, records};
+use super::{Decision, Situation, Undecided, admit_write, change, prekeys, records};
 use crate::account::account_event;
-use crate::{UserState, recipients};
+use crate::events::Event;
+use crate::restored::KeyWrite;
+use crate::{ChunkNumber, UserState, recipients};
 
 /// Stands for an entry that an operator has given up. Clients skip it as invalid, and can still begin a new identity.
 const LOST_ENTRY: Bytes = Bytes::from_static(&[0]);
@@ -33,18 +35,32 @@ pub(super) fn append(
     let has_room = ((last - identity) as usize) < DEVICE_LIST_ENTRIES_MAX - 1;
     let position = last.checked_add(1).filter(|_| has_room || append.begins_identity);
     let position = position.ok_or(ErrorCode::TooManyKeys)?;
-    let keys = admit_write(state, append.entry.len(), situation)?;
-    keys.last = position;
-    if append.begins_identity {
-        keys.identity = position;
-    }
-    let mut events = vec![rows::store(rows::entry_key(user, position), &append.entry), keys.event(user)];
+    admit_write(state, append.entry.len(), situation)?;
+    let write = KeyWrite {
+        identity: if append.begins_identity { position } else { identity },
+        position,
+        ..records::of(state, None, &append.entry, situation)
+    };
+    let events = store_entry(state, user, &write, situation.chunk);
+    Ok(Decision { answer: None, events, notifies: true, record: Some(write) })
+}
+
+/// Makes the entry of `write` the last of the user's device lists, and returns the events that store it.
+pub(super) fn store_entry(
+    state: &mut UserState,
+    user: &UserId,
+    write: &KeyWrite,
+    chunk: ChunkNumber,
+) -> Vec<Event> {
+    let keys = change(state, chunk);
+    keys.identity = write.identity;
+    keys.last = write.position;
+    let mut events = vec![rows::store(rows::entry_key(user, write.position), &write.bytes), keys.event(user)];
     // The account is kept in memory, and its invitation is never given out again.
     if state.account.as_mut().and_then(|account| account.invitation.take()).is_some() {
-        events.extend(account_event(state, user, situation.chunk));
+        events.extend(account_event(state, user, chunk));
     }
-    let record = (!append.begins_identity).then(|| records::of(state, None, &append.entry, situation));
-    Ok(Decision { answer: None, events, notifies: true, record })
+    events
 }
 
 pub(super) fn read(
@@ -85,6 +101,7 @@ pub(super) fn read(
         user_key,
         invitation,
         serves_groups_of,
+        generation: if situation.caller.0 == situation.user { situation.generation } else { 0 },
         revoked: latest.map(|revoked| (revoked.name.clone(), revoked.cause)).collect(),
     };
     Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, ..Decision::default() })

@@ -3,14 +3,14 @@
 //! Two shared values go with the entries, because a list that names new secrets outdates them: the user key, for which contacts
 //! make boxes, and the recovery key's copy of the secrets. Devices repair all other values in any order.
 //!
-//! Only writes to the identity of the backup are repeated. A later identity forks nothing, and may be a thief's.
+//! A new identity is repeated, too. Its user may have begun it to lock out a thief, and contacts have seen it.
 
 use bytes::Bytes;
 use iris_types::keys::{SharedValue, USER_KEY_VALUE};
 use iris_types::{ErrorCode, UserId};
 
-use super::device_list::positions;
-use super::rows::{self, KeyRows};
+use super::device_list::{positions, store_entry};
+use super::rows::KeyRows;
 use super::{Decision, Situation, Undecided, change, shared_values};
 use crate::restored::KeyWrite;
 use crate::{ChunkNumber, UserState};
@@ -49,7 +49,8 @@ pub fn repeat(
     let (identity, last) = positions(state);
     let is_next = last.checked_add(write.name.is_none().into()) == Some(write.position);
     let is_erased = state.account.as_ref().is_some_and(|account| account.is_erased);
-    if last == 0 || identity != write.identity || !is_next || is_erased {
+    let continues = last > 0 && identity == write.identity;
+    if !(continues || write.begins_identity()) || !is_next || is_erased {
         return Ok(Decision::default());
     }
     let events = if let Some(name) = &write.name {
@@ -64,9 +65,7 @@ pub fn repeat(
         }
         events
     } else {
-        let keys = change(state, chunk);
-        keys.last = write.position;
-        vec![rows::store(rows::entry_key(user, write.position), &write.bytes), keys.event(user)]
+        store_entry(state, user, write, chunk)
     };
     Ok(Decision { events, ..Decision::default() })
 }

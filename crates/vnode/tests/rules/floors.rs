@@ -4,13 +4,13 @@ use iris_e2ee::{Admission, Admissions, DeviceKey, ListMark, MlsGroup, Random};
 use iris_types::keys::{KeyEventKind, PutKeyEvent};
 use iris_types::request::SendMessage;
 use iris_types::{
-    Attributes, Body, BodyKind, ConversationId, Durability, ErrorCode, KeyEventNumber, RemovedMessage, Seq,
-    Timestamp,
+    Attributes, Body, BodyKind, ConversationId, Durability, ErrorCode, KeyEventNumber, ReceiptMarkers,
+    RemovedMessage, Seq, Timestamp,
 };
 use iris_vnode::removal::RemovalTarget;
 use iris_vnode::rows::MessageRow;
 use iris_vnode::send_message::{self, Decision, DedupLookup};
-use iris_vnode::{ChunkNumber, Conversation, Event, Side, floors, key_log};
+use iris_vnode::{ChunkNumber, Conversation, Event, Side, floors, key_log, receipts};
 use sha2::{Digest, Sha256};
 
 use crate::{NOW, body, device, id, user};
@@ -106,6 +106,27 @@ fn new_identity_removes_earlier_messages_only_after_an_agreement() {
     chat.sign("a", 2, 3);
     chat.sign("a", 2, 1);
     assert_eq!(chat.remove(8), None);
+}
+
+#[test]
+fn members_are_told_what_had_not_reached_a_new_identity_until_an_agreement() {
+    for (delivered, told) in [(5, vec![(user("b"), Seq(5))]), (7, Vec::new())] {
+        let mut chat = Chat::new();
+        let mark = |chat: &mut Chat, seq| {
+            let marks = ReceiptMarkers { delivered: Seq(seq), read: Seq::ZERO };
+            receipts::merge_markers(&mut chat.conversation, &user("b"), marks, ChunkNumber::default());
+        };
+        chat.sign("a", 1, 1);
+        mark(&mut chat, delivered);
+        chat.sign("b", 2, 2);
+        chat.conversation.last = Seq(8);
+        mark(&mut chat, 8);
+        chat.sign("a", 2, 2);
+        assert_eq!(floors::undelivered(&chat.conversation, &user("a")), told);
+        assert_eq!(floors::undelivered(&chat.conversation, &user("stranger")), []);
+        chat.sign("a", 2, 1);
+        assert_eq!(floors::undelivered(&chat.conversation, &user("a")), []);
+    }
 }
 
 #[test]

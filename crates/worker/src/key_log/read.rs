@@ -87,7 +87,7 @@ fn read_heads(
     };
     let read = match range {
         Some(request) => KeyLogRead::Head { plan, conversation, request },
-        None => KeyLogRead::Page(plan),
+        None => KeyLogRead::Page { plan, undelivered: iris_vnode::floors::undelivered(loaded, &caller.user) },
     };
     read_page(vnodes, cx, caller, rows, PageKind::KeyLog { read: Box::new(read), may_read });
 }

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
-use iris_types::{ConversationId, Offset, RemovedMessage, UserId, VnodeId};
+use iris_types::{ConversationId, Offset, RemovedMessage, Seq, UserId, VnodeId};
 use iris_vnode::account::{AuditId, CellRow, FileCursor, GroupCursor, Shard, UserCursor, WordSearch, Words};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
@@ -224,7 +224,10 @@ pub(crate) enum PageKind {
 /// Purpose of a read of the table KeyEvents.
 #[derive(Debug)]
 pub(crate) enum KeyLogRead {
-    Page(read_key_log::Plan),
+    Page {
+        plan: read_key_log::Plan,
+        undelivered: Vec<(UserId, Seq)>,
+    },
     /// The read gets the head of the key event of which a range is requested.
     Head {
         plan: read_key_log::Plan,

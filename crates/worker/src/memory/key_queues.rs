@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
-use iris_types::UserId;
 use iris_types::keys::KeyRequest;
+use iris_types::{Timestamp, UserId};
 use iris_vnode::page::Row;
 use iris_vnode::restored::KeyWrite;
 use iris_vnode::user_keys::KeyRows;
@@ -27,8 +27,8 @@ pub(crate) enum KeyCommand {
     Request { caller: Caller, request: KeyRequest, deciding: Option<Decision> },
     /// Removes the rows of an erased user behind the key `after`, and then answers the call `id`.
     Erase { id: AdminId, answer: AdminAnswer, after: Option<Bytes> },
-    /// Repeats a write that a restore has lost, and answers the call `id`.
-    Repeat { id: AdminId, write: Box<KeyWrite> },
+    /// Repeats a write of the time `at` that a restore has lost, and answers the call `id`.
+    Repeat { id: AdminId, write: Box<KeyWrite>, at: Timestamp },
 }
 
 /// A read of runs for the first command of a queue.

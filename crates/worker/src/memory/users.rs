@@ -196,7 +196,8 @@ impl CachedUser {
             state.newest = Cursor { offset, fingerprint: Some(item.fingerprint()) };
         }
         if !self.sessions.is_empty() {
-            self.recent_entries.add(offset, item, &self.user);
+            let reset_at = self.reset_at();
+            self.recent_entries.add(offset, item, &self.user, reset_at);
         }
     }
 

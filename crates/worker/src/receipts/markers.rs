@@ -4,7 +4,7 @@
 use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::limits::{PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{InboxItem, Offset, Receipt, ReceiptMarkers, Seq, Target, UserId, VnodeId};
+use iris_types::{InboxItem, Offset, Receipt, ReceiptMarkers, Seq, Target, Timestamp, UserId, VnodeId};
 use iris_vnode::page::{Row, number_of, take_dense};
 use iris_vnode::receipts::{DeliveredUpTo, ReceiptAudience, ReceiptUpdate};
 use iris_vnode::{ChunkNumber, Forward, receipts, rows};
@@ -35,6 +35,11 @@ impl CachedUser {
             .map_or(Offset::ZERO, |one| one.receipts_sent_up_to);
         let trimmed = state.map_or(Offset::ZERO, |state| state.trimmed);
         Offset(sent.max(self.receipts_handled_up_to).max(trimmed).0.saturating_add(1))
+    }
+
+    /// Returns the time before which messages get no receipt, because the user had another identity.
+    pub(crate) fn reset_at(&self) -> Timestamp {
+        self.state.as_ref().map(iris_vnode::UserState::reset_at).unwrap_or_default()
     }
 
     /// Records that the receipts of all inbox entries up to `last` were handled. `is_held` is `true` if some were held
@@ -137,9 +142,13 @@ fn read_acknowledged_entries(
         hosted.scan_without_blocks(Table::Inbox, range, Direction::Forward, ENTRIES_LIMIT)
     };
     match found {
-        Some(found) => {
-            Some(delivered_from_rows(overlay(memory, found, Direction::Forward), first, furthest, &name))
-        }
+        Some(found) => Some(delivered_from_rows(
+            overlay(memory, found, Direction::Forward),
+            first,
+            furthest,
+            &name,
+            user.reset_at(),
+        )),
         None => {
             let what = ReadWhat::behind(&memory, Table::Inbox, keys, Direction::Forward, ENTRIES_LIMIT);
             push_read(
@@ -170,6 +179,7 @@ pub(crate) fn acknowledged_entries_read(
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let Some(user) = vnodes.users.get_mut(slot) else { return cx.defect(NOT_LOADED) };
     user.is_reading_entries = false;
+    let reset_at = user.reset_at();
     let (vnode, name) = (user.vnode, user.user.clone());
     // Damaged entries give no receipt. Receipts of later messages include them.
     let found = match result {
@@ -178,7 +188,7 @@ pub(crate) fn acknowledged_entries_read(
         Ok(ReadResult::Keys(_)) | Err(_) => Vec::new(),
     };
     let (last, marks) =
-        delivered_from_rows(overlay(memory, found, Direction::Forward), first, furthest, &name);
+        delivered_from_rows(overlay(memory, found, Direction::Forward), first, furthest, &name, reset_at);
     let (marks, is_held) = marks_with_room(vnodes, cx, vnode, &name, marks);
     for (target, marks) in marks.into_values() {
         send_mark(vnodes, cx, vnode, &name, target, marks, chunk);
@@ -297,9 +307,10 @@ fn delivered_from_rows(
     first: Offset,
     furthest: Offset,
     user: &UserId,
+    reset_at: Timestamp,
 ) -> (Offset, DeliveredUpTo) {
     let found = take_dense(found, first.0, true, ENTRIES_LIMIT.rows);
     // Without readable entries there are no markers. Those of later entries include them.
     let last = found.last().and_then(|(key, _)| number_of(key)).map_or(furthest, Offset);
-    (last, DeliveredUpTo::read(found, user).unwrap_or_default())
+    (last, DeliveredUpTo::read(found, user, reset_at).unwrap_or_default())
 }

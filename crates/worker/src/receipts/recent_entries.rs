@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 
 use iris_server_limits::RECENT_ENTRIES_PER_USER_MAX;
-use iris_types::{ConversationId, InboxItem, Offset, Seq, Target, UserId};
+use iris_types::{ConversationId, InboxItem, Offset, Seq, Target, Timestamp, UserId};
 use iris_vnode::receipts::DeliveredUpTo;
 use iris_vnode::{StoredItem, receipts};
 
@@ -32,13 +32,13 @@ struct RecentMessage {
 impl RecentEntries {
     /// Adds the entry at `offset` of the inbox of `user` to the cache. If it does not directly follow the last cached
     /// entry, the cache is emptied first.
-    pub(crate) fn add(&mut self, offset: Offset, item: &StoredItem, user: &UserId) {
+    pub(crate) fn add(&mut self, offset: Offset, item: &StoredItem, user: &UserId, reset_at: Timestamp) {
         if offset != self.end {
             *self = Self { first: offset, ..Self::default() };
         }
         self.end = following(offset);
         let InboxItem::Message(message) = item else { return }; // Only messages have receipts.
-        if !receipts::needs_receipt(message, user) {
+        if !receipts::needs_receipt(message, user, reset_at) {
             return;
         }
         if self.messages.len() >= RECENT_ENTRIES_PER_USER_MAX
@@ -87,7 +87,7 @@ const fn following(offset: Offset) -> Offset {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use iris_types::{Body, BodyKind, ConversationTitle, MessageId, Timestamp};
+    use iris_types::{Body, BodyKind, ConversationTitle, MessageId};
     use iris_vnode::{EntryBody, StoredMessage};
 
     use super::*;
@@ -112,8 +112,18 @@ mod tests {
 
     fn noted(entries: impl IntoIterator<Item = (Offset, StoredItem)>) -> RecentEntries {
         let mut recent = RecentEntries::default();
-        entries.into_iter().for_each(|(offset, item)| recent.add(offset, &item, &user("alice")));
+        entries
+            .into_iter()
+            .for_each(|(offset, item)| recent.add(offset, &item, &user("alice"), Timestamp(0)));
         recent
+    }
+
+    #[test]
+    fn message_that_arrives_after_a_reset_but_was_sent_before_gets_no_receipt() {
+        let mut recent = RecentEntries::default();
+        let (offset, item) = entry(5, "bob", 1);
+        recent.add(offset, &item, &user("alice"), Timestamp(2));
+        assert_eq!(seqs(recent.take(offset, offset)), Some(vec![]));
     }
 
     fn seqs(delivered: Option<DeliveredUpTo>) -> Option<Vec<u64>> {

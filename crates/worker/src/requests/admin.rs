@@ -54,8 +54,8 @@ pub(crate) fn run_admin(
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
         AdminCommand::Home { order, .. } => return run_order(vnodes, cx, (slot, id), order),
         AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
-        AdminCommand::Repeat(Revocation { revoked: Revoked::Keys(write), .. }) => {
-            return repeat_write(vnodes, cx, slot, id, write);
+        AdminCommand::Repeat(Revocation { revoked: Revoked::Keys(write), at, .. }) => {
+            return repeat_write(vnodes, cx, slot, id, write, at);
         }
         AdminCommand::Repeat(mut revocation) => {
             // The backup may be from before an upgrade.

@@ -106,6 +106,6 @@ pub(crate) fn apply_read_markers(
 fn is_before_identity(vnodes: &Vnodes, slot: UserRef, conversation: ConversationId) -> bool {
     vnodes.users.get(slot).is_some_and(|user| {
         let listed = user.conversations.get(&conversation).and_then(|known| known.listed);
-        user.state.as_ref().zip(listed).is_some_and(|(state, listed)| state.has_reset_since(listed.sent_at))
+        user.state.as_ref().zip(listed).is_some_and(|(state, listed)| listed.sent_at < state.reset_at())
     })
 }

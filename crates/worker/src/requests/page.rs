@@ -3,7 +3,7 @@
 
 use iris_tables::{Direction, Limit, TableError, overlay};
 use iris_types::ErrorCode;
-use iris_types::keys::KeyAnswer;
+use iris_types::keys::{KeyAnswer, KeyLogPage};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_vnode::page::Row;
@@ -148,7 +148,9 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
         }
         PageKind::KeyLog { read, may_read } => {
             let answer = match *read {
-                KeyLogRead::Page(plan) => plan.page(found).map(KeyAnswer::KeyLog),
+                KeyLogRead::Page { plan, undelivered } => {
+                    plan.page(found).map(|page| KeyAnswer::KeyLog(KeyLogPage { undelivered, ..page }))
+                }
                 KeyLogRead::Pieces(range) => range.bytes(&found).map(KeyAnswer::KeyEventBytes),
                 KeyLogRead::Head { plan, conversation, request } => {
                     let event =

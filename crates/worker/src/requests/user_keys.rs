@@ -9,7 +9,7 @@ use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::keys::{KeyNotice, KeyRequest};
 use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX};
 use iris_types::request::Answer;
-use iris_types::{DeviceId, ErrorCode, Format, InboxItem, Refusal, UserId};
+use iris_types::{DeviceId, ErrorCode, Format, InboxItem, Refusal, Timestamp, UserId};
 use iris_vnode::restored::KeyWrite;
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::user_keys::{self, FirstKeys, KeyRows, NeededKeyRows, Situation, Undecided};
@@ -89,8 +89,9 @@ pub(crate) fn repeat_write(
     slot: UserRef,
     id: AdminId,
     write: Box<KeyWrite>,
+    at: Timestamp,
 ) {
-    enqueue(vnodes, cx, slot, KeyCommand::Repeat { id, write });
+    enqueue(vnodes, cx, slot, KeyCommand::Repeat { id, write, at });
 }
 
 /// Deletes the prekeys of a device that an event of the open `chunk` has removed.
@@ -169,7 +170,7 @@ fn run(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, mut queue: KeyQueue
             KeyCommand::Erase { id, answer, after } => {
                 erase(vnodes, cx, slot, (*id, answer), after, &mut queue.rows)
             }
-            KeyCommand::Repeat { id, write } => repeat(vnodes, cx, slot, *id, write, &queue.rows),
+            KeyCommand::Repeat { id, write, at } => repeat(vnodes, cx, slot, *id, write, *at, &queue.rows),
         };
         let Some(needed) = needed else {
             take_front(cx, &mut queue);
@@ -210,9 +211,6 @@ fn decide(
         return None;
     };
     let chunk = cx.log.open_chunk(&cx.config.limits);
-    // A lost device can be removed from the list for as long as it can be revoked.
-    let is_urgent = matches!(request, KeyRequest::AppendDeviceList(_));
-    let mut write_refusal = if is_urgent { change_refusal(cx) } else { overload_refusal(cx) };
     let invitation_of = cx.config.limits.first_keys.filter(|_| cx.format >= Format::INVITATION_KEYS);
     let wants_first_key = invitation_of.is_some()
         && matches!(request, KeyRequest::ReadDeviceList(read) if read.wants_first_key);
@@ -222,11 +220,7 @@ fn decide(
         && matches!(request, KeyRequest::ReadDeviceList(_))
         && holding.groups_of(state).is_some();
     let new_secret = (wants_first_key || serves_groups).then(|| cx.names.seed());
-    if wants_first_key {
-        // A first key counts as a key event of the writer, who could store a larger one for any invented name.
-        write_refusal =
-            write_refusal.or(cx.admission.key_event_quotas.take(&caller.user, 0, 0, cx.clocks.mono).err());
-    }
+    let write_refusal = write_refusal(cx, caller, request, wants_first_key);
     let situation = Situation {
         user,
         caller: (&caller.user, &caller.device),
@@ -245,7 +239,7 @@ fn decide(
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
         Ok(mut decision) => {
-            if has_reset(request, &decision) && cx.format >= Format::RESET_TIMES {
+            if decision.record.as_ref().is_some_and(KeyWrite::is_reset) && cx.format >= Format::RESET_TIMES {
                 decision.events.extend(user_keys::skip_receipts(state, user, cx.clocks.now, chunk));
             }
             Ok(decision)
@@ -263,12 +257,7 @@ fn decide(
                 let _ = cx.admission.key_event_quotas.take(&caller.user, 1, 0, cx.clocks.mono); // The quota was checked above.
             }
             if let Some(write) = decision.record.take() {
-                let record = Revocation {
-                    user: user.clone(),
-                    at: cx.clocks.now,
-                    revoked: Revoked::Keys(Box::new(write)),
-                };
-                after_commit(cx, chunk, Effect::Revoked(Box::new(record)));
+                record_write(cx, user, write, chunk);
             }
             let answer = decision.answer.take().map_or(Answer::Done, Answer::Keys);
             commit_decision(vnodes, cx, slot, decision, chunk);
@@ -279,10 +268,28 @@ fn decide(
     None
 }
 
-/// Returns `true` if a request has replaced the user's identity. A repeated one has no events.
-fn has_reset(request: &KeyRequest, decision: &user_keys::Decision) -> bool {
-    matches!(request, KeyRequest::AppendDeviceList(append) if append.begins_identity && append.after > 0)
-        && !decision.events.is_empty()
+/// Has a write to a user's device list recorded beside the backups, once `chunk` is committed.
+fn record_write(cx: &mut Context, user: &UserId, write: KeyWrite, chunk: ChunkNumber) {
+    let record =
+        Revocation { user: user.clone(), at: cx.clocks.now, revoked: Revoked::Keys(Box::new(write)) };
+    after_commit(cx, chunk, Effect::Revoked(Box::new(record)));
+}
+
+/// Returns the refusal that a request gets if it needs a write.
+fn write_refusal(
+    cx: &mut Context,
+    caller: &Caller,
+    request: &KeyRequest,
+    wants_first_key: bool,
+) -> Option<Refusal> {
+    // A lost device can be removed from the list for as long as it can be revoked.
+    let is_urgent = matches!(request, KeyRequest::AppendDeviceList(_));
+    let refusal = if is_urgent { change_refusal(cx) } else { overload_refusal(cx) };
+    if !wants_first_key {
+        return refusal;
+    }
+    // A first key counts as a key event of the writer, who could store a larger one for any invented name.
+    refusal.or(cx.admission.key_event_quotas.take(&caller.user, 0, 0, cx.clocks.mono).err())
 }
 
 /// Removes the rows of an erased user that were read, and returns the next ones to read. Answers the call at the end.
@@ -322,6 +329,7 @@ fn repeat(
     slot: UserRef,
     id: AdminId,
     write: &KeyWrite,
+    at: Timestamp,
     rows: &KeyRows,
 ) -> Option<NeededKeyRows> {
     let chunk = cx.log.open_chunk(&cx.config.limits);
@@ -331,7 +339,10 @@ fn repeat(
         return None;
     };
     let answer = match user_keys::repeat(state, user, write, rows, chunk) {
-        Ok(decision) => {
+        Ok(mut decision) => {
+            if write.is_reset() && !decision.events.is_empty() && cx.format >= Format::RESET_TIMES {
+                decision.events.extend(user_keys::skip_receipts(state, user, at, chunk));
+            }
             commit_decision(vnodes, cx, slot, decision, chunk);
             AdminAnswer::Done
         }

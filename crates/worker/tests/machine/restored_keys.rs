@@ -21,7 +21,7 @@ fn prekeys_of_a_restored_server_are_used_up() {
 }
 
 #[test]
-fn restore_brings_back_the_writes_that_continue_its_list_and_no_later_identity() {
+fn restore_brings_back_the_writes_to_device_lists_also_of_a_later_identity() {
     let mut original = with_anna(1, WorkerLimits::default());
     let reset = AppendDeviceList { after: 3, begins_identity: true, entry: bytes("reset") };
     for request in [
@@ -38,7 +38,7 @@ fn restore_brings_back_the_writes_that_continue_its_list_and_no_later_identity()
         assert_eq!(ask(&mut original, "anna", request), "done");
     }
     let all = Revocation::decode_all(Revocation::encode_all(&original.revoked)).unwrap();
-    assert_eq!((all.len(), &all), (7, &original.revoked));
+    assert_eq!((all.len(), &all), (8, &original.revoked));
 
     let repeat = |world: &mut World, records: &[Revocation]| {
         for record in records {
@@ -51,8 +51,11 @@ fn restore_brings_back_the_writes_that_continue_its_list_and_no_later_identity()
     };
     let mut restored = with_anna(1, WorkerLimits::default());
     assert_eq!(repeat(&mut restored, &all[1..]), ["first", "value"], "a write needs the entries before it");
-    assert_eq!(repeat(&mut restored, &all), ["first second third", "value newer key"]);
+    assert_eq!(repeat(&mut restored, &all[..5]), ["first second third", "value newer key"]);
     assert_eq!(ask(&mut restored, "anna", append(3, "fourth")), "done");
     assert_eq!(ask(&mut restored, "anna", share("user/key", "next")), "done");
     assert_eq!(repeat(&mut restored, &all), ["first second third fourth", "value newer next"]);
+
+    let mut restored = with_anna(1, WorkerLimits::default());
+    assert_eq!(repeat(&mut restored, &all), ["reset of the reset", "value newer of the reset"]);
 }

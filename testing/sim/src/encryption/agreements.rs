@@ -27,6 +27,19 @@ impl World {
         offers
     }
 
+    /// Lets users accept some of the offers that are left after the traffic.
+    pub(super) fn agree_at_last(&mut self) -> bool {
+        if !self.encryption.has(Switch::Agreements) {
+            return true;
+        }
+        for index in self.encryption.live_devices() {
+            if let Some(offer) = self.random.choice(self.offered_agreements(index)) {
+                self.ask_noted(index, offer);
+            }
+        }
+        self.settle()
+    }
+
     /// Checks that the boxes for a user have each root key that the agreeing device has had, from the user's `since` on.
     pub(super) fn check_agreement(&mut self, index: usize, with: &Target, user: &UserId) {
         let conversation = with.conversation(&self.devices[index].user);
@@ -81,7 +94,7 @@ impl World {
         event.own_box(&pairs).filter(|_| is_own)?;
         let mut thief = Thief::new(Holdings::default());
         thief.user_keys = pairs;
-        thief.follow(scenario.wire.key_log(conversation).filter(|later| later.number >= event.number));
+        thief.follow(scenario.wire.key_log(conversation));
         Some((event, thief))
     }
 }

@@ -13,6 +13,7 @@ use super::device_lists::States;
 use super::holdings::Kind;
 use super::messages::Committed;
 use super::secrecy::Lists;
+use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
@@ -30,11 +31,23 @@ impl Scenario {
             let users = without_keys.iter().chain(first_keys.iter().map(|key| &key.user));
             self.promises.named.insert((index, *number), users.cloned().collect());
         }
+        // A message that is repeated after a restore reaches those who have keys by then.
+        if let ClientEvent::Repeated { entry, .. } = notice
+            && self.messages.text(entry.id).is_some_and(|written| written.device == index)
+        {
+            let promises = &mut self.promises;
+            let places = promises.ids.iter().filter(|((device, _), id)| *device == index && **id == entry.id);
+            let named = places.filter_map(|(place, _)| promises.named.remove(place)).flatten();
+            promises.without_keys.insert(entry.id, named.collect());
+        }
     }
 
     pub(super) fn note_acknowledgement(&mut self, index: usize, settled: &SettledMessage) {
         let named = self.promises.named.remove(&(index, settled.number)).unwrap_or_default();
-        if let (Some(id), Outcome::Sent { .. }) = (settled.id, settled.outcome) {
+        if let (Some(id), Outcome::Sent { .. }) = (settled.id, settled.outcome)
+            // The acknowledgement can have been on its way while a restore lost the message.
+            && (self.messages.lost.iter().all(|it| it.id != id) || self.messages.encrypted().any(|it| it.id == id))
+        {
             self.promises.without_keys.entry(id).or_default().extend(named);
         }
     }
@@ -46,6 +59,20 @@ impl Scenario {
             && self.messages.text(message.id).is_some_and(|written| !written.is_copied)
             && self.messages.was_member(message.conversation, user, message.seq)
             && self.promises.without_keys.get(&message.id).is_some_and(|named| !named.contains(user))
+    }
+
+    /// Returns `true` if a user has no recovery key, and only devices that are gone have had the secret of a key event's box.
+    pub(super) fn has_lost_secret(&self, person: usize, event: &SentKeyEvent) -> bool {
+        let opens = |index: &usize| {
+            let device = &self.devices[*index];
+            let backups = || device.holdings.parsed(Kind::KeyBackup, KeyBackup::from_stored);
+            device.person == person && event.own_box(&key_pairs(&backups())).is_some()
+        };
+        let user = &self.people[person];
+        self.choices.swarm.is_some()
+            && user.has_lost_keys
+            && user.recovery_key.is_none()
+            && !self.live_devices().iter().any(opens)
     }
 
     /// Checks that each promise rests on a box, and that no user is named whose key the writer had to know.

@@ -5,9 +5,10 @@ use iris_client_core::{
     ClientEvent, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange,
     Query, WaitReason,
 };
-use iris_e2ee::{DeviceKey, ListMark};
+use iris_e2ee::{DeviceKey, DeviceList, ListMark};
 use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Target, Timestamp, UserId};
 
+use super::exceptions::Exception;
 use super::holdings::Kind;
 use super::messages::Committed;
 use super::secrecy::Lists;
@@ -26,13 +27,26 @@ impl World {
 
     /// Lets the user of a strict device look at the members when it asks. Any other question is a failure, unless the server
     /// attacks.
-    pub(super) fn check_question(&mut self, index: usize, event: &EncryptionEvent) {
+    pub(super) fn check_question(&mut self, index: usize, event: &EncryptionEvent, asked: Option<&Query>) {
         let is_strict = self.encryption.choices.is_strict();
         match event {
             EncryptionEvent::SendWaits { to, reason: WaitReason::Unconfirmed { .. }, .. } if is_strict => {
                 self.ask_at_once(index, EncryptionQuery::Conversation { with: to.clone() });
             }
             EncryptionEvent::Conversation { state, .. } if is_strict => self.confirm_members(index, state),
+            EncryptionEvent::SendWaits {
+                to: Target::Group(group),
+                reason: WaitReason::Unconfirmed { user },
+                ..
+            } if self.encryption.is_restored
+                && self.encryption.devices[index].found_outside.contains(&(*group, user.clone())) =>
+            {
+                self.encryption.totals.exceptions.count(Exception::ReturnQuestioned);
+                self.ask_at_once(index, EncryptionQuery::Admit { group: *group, user: user.clone() });
+            }
+            // An agreement holds for the identity that its user has seen, and another one can follow at any time.
+            EncryptionEvent::Failed { failure: EncryptionFailure::SafetyNumberChanged, .. } if matches!(asked, Some(Query::Encryption(EncryptionQuery::Agree { user, .. })) if self.encryption.resets_of(user) > 1) =>
+                {}
             EncryptionEvent::SendWaits {
                 reason: WaitReason::Unconfirmed { .. } | WaitReason::IdentityChanged { .. },
                 ..
@@ -85,6 +99,13 @@ impl World {
         if let Some(written) = scenario.messages.text(id)
             && !scenario.versions(id).any(|version| scenario.may_be_lost(version))
         {
+            if scenario
+                .messages
+                .encrypted()
+                .any(|it| it.id == id && scenario.may_be_marked_blindly(index, it))
+            {
+                return scenario.totals.exceptions.count(Exception::MarkedBlindly);
+            }
             let text = format!("d{index} marks {id} of d{}, which was not lost", written.device);
             scenario.problems.add(Check::G3, text);
         }
@@ -123,7 +144,7 @@ impl Scenario {
         let lists = self.lists();
         let mut problems = Vec::new();
         for message in self.messages.encrypted() {
-            let is_lost = self.is_from_lost_device(message, &lists);
+            let is_lost = self.is_from_lost_device(message, &lists) && !self.is_deleted(message.id);
             let resets = self.resets_since(message, &lists);
             for index in self.live_devices() {
                 let kind = self.devices[index].read.get(&message.id).copied();
@@ -153,6 +174,11 @@ impl Scenario {
         }
     }
 
+    /// Returns the number of a user's identities after the first.
+    fn resets_of(&self, user: &UserId) -> usize {
+        identities(&self.lists(), user).len().saturating_sub(1)
+    }
+
     fn lines_about(
         &self,
         index: usize,
@@ -175,6 +201,19 @@ impl Scenario {
         dates.is_some_and(|(earliest, _)| {
             *earliest == Timestamp(0) || copies.any(|it| it.sent_at >= *earliest)
         })
+    }
+
+    /// Returns `true` if a device can have lost the root key of a message, and its author had lost a device by its time.
+    pub(super) fn may_be_marked_blindly(&self, index: usize, message: &Committed) -> bool {
+        let is_keyless = self.devices[index].read.get(&message.id) == Some(&BodyKind::NO_KEY);
+        let states =
+            self.wire.device_lists.get(&message.author).map(|entries| entries.states(&message.author));
+        (is_keyless
+            || self.messages.is_from_backup(message)
+            || self.messages.lost.iter().any(|it| it.id == message.id))
+            && states.is_some_and(|it| {
+                it.0.iter().filter_map(DeviceList::first_loss).any(|since| since <= message.sent_at)
+            })
     }
 
     /// Returns `true` if each key with which the writing device can have signed has left its device list as lost, and the message

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use iris_client_core::{ClientEvent, Content, Reference};
 use iris_types::{BodyKind, MessageId};
 
-use super::messages::Sighting;
+use super::messages::{Committed, Sighting};
 use super::{Check, Scenario};
 
 /// Returns the id of the message that this content deletes.
@@ -63,12 +63,16 @@ impl Scenario {
     /// Checks that the server has accepted the removal of each deleted message and of each of its edits.
     pub(super) fn check_removed_bodies(&mut self) {
         let mut removed = BTreeSet::new();
-        for message in self.messages.encrypted() {
+        for message in self.messages.signed() {
             removed.extend(message.body.attributes().removes.iter().map(|it| (it.seq, it.id)));
         }
         let deleted = self.deleted_bodies();
         for message in self.messages.encrypted() {
-            if deleted.contains(&message.id) && !removed.contains(&(message.seq, message.id)) {
+            // An honest client edits no message that it knows to be deleted.
+            let is_hostile =
+                self.messages.text(message.id).is_some_and(|text| self.intruders.contains(&text.device))
+                    && self.is_change(message.id);
+            if deleted.contains(&message.id) && !is_hostile && !removed.contains(&(message.seq, message.id)) {
                 self.problems.add(Check::T1, format!("the server keeps the deleted {message}"));
             }
         }
@@ -103,6 +107,28 @@ impl Scenario {
         target.into_iter().chain([&id]).any(|id| self.messages.removed.contains(id))
     }
 
+    /// Returns `true` if a lost message is a deletion, and the log has another of the same target, or lacks the target.
+    pub(super) fn is_deleted_anew(&self, lost: &Committed) -> bool {
+        self.contents.by_id.get(&lost.id).and_then(deleted_by).is_some_and(|target| {
+            self.deleted_bodies().contains(&target) || self.messages.encrypted().all(|it| it.id != target)
+        })
+    }
+
+    /// Returns `true` if the written message `number` deletes one of its author's that the server has. I4 demands its success.
+    pub(super) fn is_own_deletion(&self, number: usize) -> bool {
+        let written = &self.messages.written;
+        let Some(&target) = self.contents.targets.get(&number).filter(|_| self.choices.swarm.is_some())
+        else {
+            return false; // It is no change.
+        };
+        let is_stored =
+            |it: &Committed| self.messages.number(it.id) == Some(target) && !self.is_deleted(it.id);
+        self.contents.deletions.contains(&number)
+            && written[target].author == written[number].author
+            && self.messages.encrypted().any(is_stored)
+            && !self.messages.lost.iter().any(is_stored)
+    }
+
     /// Returns a message and its edits.
     pub(super) fn versions(&self, id: MessageId) -> impl Iterator<Item = MessageId> {
         let is_edit = move |(edit, content): &(&MessageId, &Content)| {
@@ -118,8 +144,8 @@ impl Scenario {
     }
 
     /// Returns the ids of the messages that the log deletes, and those of their edits.
-    fn deleted_bodies(&self) -> BTreeSet<MessageId> {
-        let log = self.messages.encrypted().filter_map(|message| self.contents.by_id.get(&message.id));
+    pub(super) fn deleted_bodies(&self) -> BTreeSet<MessageId> {
+        let log = self.messages.signed().filter_map(|message| self.contents.by_id.get(&message.id));
         let deleted = BTreeSet::from_iter(log.filter_map(deleted_by));
         let mut bodies = BTreeSet::new();
         for (id, content) in &self.contents.by_id {

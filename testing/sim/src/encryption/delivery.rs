@@ -25,9 +25,11 @@ use iris_types::{BodyKind, Change, ConversationId, GroupChange, KeyEventNumber, 
 
 use super::device_lists::States;
 use super::events::kind_of;
+use super::exceptions::Exception;
 use super::holdings::{Holdings, Kind};
 use super::messages::{Committed, Phase};
 use super::secrecy::Lists;
+use super::thief::Thief;
 use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::device::user_name;
@@ -39,8 +41,8 @@ enum Right {
     /// The device has to decrypt the message.
     Due,
     None,
-    NotAdmitted,
-    NotPromised,
+    /// The device may decrypt the message, but need not.
+    Excused(Exception),
 }
 
 impl World {
@@ -85,7 +87,9 @@ impl World {
 
     fn check_device(&mut self, index: usize, lists: &Lists) {
         let (scenario, process) = (&self.encryption, &self.devices[index]);
-        let (device, mut totals, mut problems) = (&scenario.devices[index], scenario.totals, Vec::new());
+        let device = &scenario.devices[index];
+        let mut totals = scenario.totals.clone();
+        let mut problems = Vec::new();
         let mut unreadable = 0;
         for message in scenario.messages.encrypted() {
             let stored = process.database.messages().get(&(message.conversation, message.seq)).map(kind_of);
@@ -94,7 +98,10 @@ impl World {
             let is_member = scenario.messages.was_member(message.conversation, &process.user, message.seq);
             let is_new = |from| scenario.messages.text(message.id).is_some_and(|text| text.at > from);
             let kinds = [stored, shown, read];
-            unreadable += u64::from(kinds.contains(&Some(BodyKind::ENCRYPTED)));
+            // The application is not shown a change that the device cannot decrypt.
+            let is_hidden =
+                || scenario.is_change(message.id) && self.right(index, message, lists) != Right::Due;
+            unreadable += u64::from(kinds.contains(&Some(BodyKind::ENCRYPTED)) || is_hidden());
             // T1 judges these.
             if scenario.is_change(message.id) || scenario.is_deleted(message.id) {
                 continue;
@@ -119,8 +126,7 @@ impl World {
             }
             match self.right(index, message, lists) {
                 Right::None => totals.without_right += 1,
-                Right::NotAdmitted => totals.not_admitted += 1,
-                Right::NotPromised => totals.not_promised += 1,
+                Right::Excused(exception) => totals.exceptions.count(exception),
                 // Without a key backup, no key of the history is kept.
                 Right::Due
                     if !scenario.choices.key_backup && !kinds[..2].contains(&Some(BodyKind::ENCRYPTED)) =>
@@ -176,13 +182,19 @@ impl World {
         if !has_access || !has_identity || is_below_floor {
             return Right::None;
         }
-        if admission.is_none() && messages.overlaps.contains(&(*conversation, user.clone())) {
-            return Right::NotAdmitted;
+        if admission.is_none() && messages.may_lack_admission(*conversation, user) {
+            return Right::Excused(Exception::NotAdmitted);
         }
         if scenario.is_promised(message, user) {
-            return Right::Due;
+            let is_lost =
+                epoch.is_some_and(|epoch| scenario.has_lost_secret(scenario.devices[index].person, epoch));
+            return if is_lost { Right::Excused(Exception::SecretLost) } else { Right::Due };
         }
         let epoch = epoch.map(|event| event.number).unwrap_or_default();
+        let members = || Thief::new(scenario.devices[index].holdings.clone()).members();
+        if !scenario.choices.key_backup && scenario.wire.is_left_outside(*conversation, epoch, &members()) {
+            return Right::Excused(Exception::EpochLeft);
+        }
         let holders = scenario.live_devices().into_iter().filter(|at| self.holds(*at, *conversation, epoch));
         let holders: Vec<&UserId> = holders.map(|at| &self.devices[at].user).collect();
         let can_ask = messages.is_member(*conversation, user)
@@ -191,7 +203,7 @@ impl World {
         if !scenario.choices.key_backup || holders.contains(&user) || can_ask {
             Right::Due
         } else {
-            Right::NotPromised
+            Right::Excused(Exception::NotPromised)
         }
     }
 
@@ -200,7 +212,8 @@ impl World {
         let (process, ever) = (&self.devices[index], &self.encryption.devices[index].holdings);
         let mut stored = Holdings::default();
         // A device drops its secrets when it enters another identity, and it does that with another key.
-        let holdings = if ever.of(Kind::DeviceKey).len() == 1 {
+        // It deletes a root key that it has put into the key backup, which a restore can lose.
+        let holdings = if ever.of(Kind::DeviceKey).len() == 1 && !self.encryption.is_restored {
             ever
         } else {
             process.database.restored().keys.iter().for_each(|(_, value)| drop(stored.add(value)));
@@ -286,7 +299,13 @@ impl Scenario {
             else {
                 return self.problems.add(Check::E1, format!("nobody has written {message}"));
             };
-            if !written.is_copied
+            // A device can write again before it has noticed a restore.
+            if self.messages.lost.iter().any(|lost| lost.id == message.id) {
+                let is_late = last.get(&(written.device, message.conversation)) > Some(&number);
+                if is_late {
+                    self.totals.exceptions.count(Exception::RepeatedLate);
+                }
+            } else if !written.is_copied
                 && last.insert((written.device, message.conversation), number) >= Some(number)
             {
                 self.problems.add(Check::E1, format!("{message} is repeated or late"));

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_e2ee::{DeviceList, ListChange, ListMark, Member};
-use iris_types::UserId;
 use iris_types::keys::DeviceListPage;
+use iris_types::{Timestamp, UserId};
+use iris_worker::{KeyWrite, Revocation, Revoked};
 
 /// The entries of one user's device lists, by their positions.
 #[derive(Default)]
@@ -31,6 +32,18 @@ impl Entries {
 
     pub(super) fn last(&self) -> u32 {
         self.0.last_key_value().map_or(0, |(position, _)| *position)
+    }
+
+    /// Returns the records that the server makes of the entries.
+    pub(super) fn records(&self, user: &UserId) -> impl Iterator<Item = Revocation> {
+        let mut identity = 0;
+        self.0.iter().map(move |(&position, entry)| {
+            if DeviceList::first(user, entry).is_ok() {
+                identity = position;
+            }
+            let write = KeyWrite { identity, position, generation: 0, name: None, bytes: entry.clone() };
+            Revocation { user: user.clone(), at: Timestamp(0), revoked: Revoked::Keys(Box::new(write)) }
+        })
     }
 
     pub(super) fn states(&self, user: &UserId) -> States {

@@ -7,6 +7,7 @@ use iris_client_core::{
 use iris_types::{Body, BodyKind, ErrorCode, GroupChange, InboxMessage, Refusal, Target};
 
 use super::Check;
+use super::exceptions::Exception;
 use super::messages::{Sighting, number_of};
 use super::swarm::Switch;
 use super::wire::shortened;
@@ -25,6 +26,7 @@ impl World {
             match operation {
                 StoreOperation::PutUnsent(unsent) => {
                     self.encryption.messages.note_unsent(unsent);
+                    self.encryption.promises.ids.extend(unsent.id.map(|id| ((index, unsent.number), id)));
                     let writer = unsent.id.map(|id| (id, self.devices[index].name.clone()));
                     self.encryption.contents.writers.extend(writer);
                     if self.encryption.choices.has_content {
@@ -73,8 +75,16 @@ impl World {
                 for entry in &entries {
                     let (seq, id, from, body) = (entry.seq, entry.id, &entry.from, &entry.body);
                     self.check_shown(index, &Sighting { conversation, seq, id, from, body });
-                    self.encryption.devices[index].read.insert(id, kind_of(body));
+                    let device = &mut self.encryption.devices[index];
+                    device.read.insert(id, kind_of(body));
+                    // After a restore, an application reads the history in place of the events that it has waited for.
+                    if self.encryption.is_restored && kind_of(body) != BodyKind::ENCRYPTED {
+                        device.shown.entry(id).and_modify(|kind| *kind = kind_of(body));
+                    }
                 }
+            }
+            ClientEvent::Repeated { entry, .. } => {
+                device.shown.entry(entry.id).and_modify(|kind| *kind = kind_of(&entry.body));
             }
             ClientEvent::Synced => {
                 self.devices[index].synced = true;
@@ -96,6 +106,7 @@ impl World {
             ClientEvent::GroupChanged { seq: None, .. } => {
                 if let Some(Query::ChangeGroup { group, change: GroupChange::Remove(user) }) = asked {
                     device.empty_removals.insert((group, user.clone()));
+                    device.found_outside.insert((group, user.clone()));
                     self.encryption.note_empty_removal(group, user);
                 }
             }
@@ -110,7 +121,7 @@ impl World {
     }
 
     fn encryption_event(&mut self, index: usize, event: EncryptionEvent, asked: Option<Query>) {
-        self.check_question(index, &event);
+        self.check_question(index, &event, asked.as_ref());
         if let EncryptionEvent::IdentityChanged { user, .. } = &event {
             self.encryption.newcomer.lines.insert((index, user.clone()));
         }
@@ -153,18 +164,22 @@ impl World {
             scenario.attacker.alarmed.insert(index);
         } else if scenario.is_restored
             && !scenario.choices.has_rejoin
+            && scenario.choices.swarm.is_none()
             && matches!(alarm, Alarm::DeviceListCut { .. })
         {
             // The alarm is true: the server has lost entries, and the device may have no other sign of the restore.
+            scenario.totals.exceptions.count(Exception::CutListAlarm);
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm
             && !scenario.choices.has_rejoin
             && scenario.messages.dropped_after_restore(*group).contains(user)
         {
             // The alarm is true, and ends with a repeated departure or a new admission.
+            scenario.totals.exceptions.count(Exception::AdmissionAlarm);
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm.clone()
             && scenario.messages.overlaps.contains(&(group, user.clone()))
         {
             // The alarm is true, and the user does what it asks for.
+            scenario.totals.exceptions.count(Exception::AdmissionAlarm);
             let query = EncryptionQuery::Admit { group, user };
             self.devices[index].core.iter_mut().for_each(|core| _ = core.ask(query.clone()));
         } else {
@@ -227,30 +242,44 @@ impl World {
         let conversation = scenario.messages.written[number].conversation;
         scenario.note_acknowledgement(index, settled);
         scenario.devices[index].not_admitted.remove(&conversation);
-        let is_excused = match settled.outcome {
-            Outcome::Sent { .. } | Outcome::Accepted => {
-                scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));
-                true
-            }
-            Outcome::Failed(Failure::Refused(refusal)) => match refusal.code {
-                ErrorCode::NotMember | ErrorCode::UnknownUser => true,
-                ErrorCode::NotAllowed => {
-                    scenario.choices.swarm.is_some()
-                        && (scenario.may_lack_role(number) || scenario.may_be_below_floor(number))
-                }
-                ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
-                ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
-                _ => false,
-            },
-            Outcome::Failed(Failure::Content(ContentError::BeforeNewKeys)) => {
-                scenario.may_be_below_floor(number)
-            }
-            Outcome::Failed(Failure::Content(error)) => scenario.may_lack_target(index, number, error),
+        let Outcome::Failed(failure) = settled.outcome else {
+            return scenario.devices[index].shown.extend(settled.id.map(|id| (id, BodyKind::DECRYPTED_TEXT)));
         };
-        if !is_excused && !scenario.attacker.is_active {
-            scenario
-                .problems
-                .add(Check::E3, format!("text {number} of d{index} ends with {:?}", settled.outcome));
+        let is_outside = matches!(failure, Failure::Refused(it) if matches!(it.code, ErrorCode::NotMember | ErrorCode::UnknownUser));
+        let is_own_deletion = scenario.is_own_deletion(number);
+        if is_outside && !is_own_deletion {
+            return;
+        }
+        let exception = self.excuse_of(index, number, failure);
+        let scenario = &mut self.encryption;
+        if let Some(exception) = exception {
+            scenario.totals.exceptions.count(exception);
+        } else if !scenario.attacker.is_active {
+            let check = if is_own_deletion { Check::I4 } else { Check::E3 };
+            scenario.problems.add(check, format!("text {number} of d{index} ends with {failure:?}"));
+        }
+    }
+
+    /// Returns the reason for which the written message `number` may fail in this way.
+    fn excuse_of(&self, index: usize, number: usize, failure: Failure) -> Option<Exception> {
+        let scenario = &self.encryption;
+        let below_floor = || scenario.may_be_below_floor(number).then_some(Exception::ChangeBelowFloor);
+        match failure {
+            Failure::Refused(refusal) => match refusal.code {
+                ErrorCode::NotAllowed if scenario.choices.swarm.is_some() => scenario
+                    .may_lack_role(number)
+                    .then_some(Exception::DeletionWithoutRole)
+                    .or_else(below_floor),
+                ErrorCode::IdConflict => {
+                    scenario.messages.written[number].is_copied.then_some(Exception::SentByCopy)
+                }
+                ErrorCode::IdTooOld | ErrorCode::Expired => (self.days_ms > 0).then_some(Exception::TooOld),
+                _ => None,
+            },
+            Failure::Content(ContentError::BeforeNewKeys) => below_floor(),
+            Failure::Content(error) => {
+                scenario.may_lack_target(index, number, error).then_some(Exception::TargetGone)
+            }
         }
     }
 

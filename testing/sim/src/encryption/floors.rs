@@ -155,6 +155,17 @@ impl Floors {
         lowest.zip(self.epoch(message)).is_some_and(|(floor, epoch)| epoch < floor)
     }
 
+    /// Returns `true` if a user has been admitted with a device list that `counts`, and with no floor above a message.
+    pub(super) fn shows(
+        &self,
+        message: &Committed,
+        user: &UserId,
+        counts: impl Fn(Option<ListMark>) -> bool,
+    ) -> bool {
+        let mut rights = self.epochs.values().filter_map(|users| users.get(user));
+        rights.any(|it| counts(it.list) && Some(it.reads) <= self.epoch(message))
+    }
+
     /// Returns `true` if a message lies below the floor that a user has in the end.
     pub(super) fn hides_now(&self, message: &Committed, user: &UserId) -> bool {
         let rights = self.epochs.values().rev().find_map(|users| users.get(user));

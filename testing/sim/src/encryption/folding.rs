@@ -37,6 +37,7 @@ struct Change<'a> {
 /// A message and its changes, as one device has to see them.
 pub(super) struct Folding<'a> {
     world: &'a World,
+    index: usize,
     message: &'a Committed,
     /// `true` if the message is in the history that the server gives to the device.
     is_listed: bool,
@@ -69,7 +70,7 @@ impl<'a> Folding<'a> {
         let scenario = &world.encryption;
         let name = Reference::Sent { from: message.author.clone(), id: message.id };
         let floors = lists.floors.get(&message.conversation);
-        let in_log = scenario.messages.encrypted().map(|change| (change, true));
+        let in_log = scenario.messages.signed().map(|change| (change, true));
         // In the preset, every device has to show exactly the log.
         let is_exact = scenario.choices.is_content_preset();
         let lost = scenario.messages.lost.iter().filter(|_| !is_exact).map(|change| (change, false));
@@ -93,6 +94,7 @@ impl<'a> Folding<'a> {
         }
         Self {
             world,
+            index,
             message,
             is_listed: is_exact || scenario.is_listed(index, message),
             is_readable: is_exact || world.has_to_read(index, message, lists),
@@ -189,7 +191,9 @@ impl<'a> Folding<'a> {
             scenario.may_be_lost(self.message.id) || parts.any(|it| scenario.may_be_lost(it.id));
         match is_doubtful {
             false if needs_mark => self.fail(Check::I3, "does not mark a lost device's part in"),
-            true if !allows_mark => self.fail(Check::I3, "marks, although no lost device has a part in it,"),
+            true if !allows_mark && !scenario.may_be_marked_blindly(self.index, self.message) => {
+                self.fail(Check::I3, "marks, although no lost device has a part in it,")
+            }
             _ => Ok(()),
         }
     }

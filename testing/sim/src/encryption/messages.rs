@@ -104,6 +104,8 @@ pub(super) struct Contents {
     pub(super) writers: BTreeMap<MessageId, DeviceId>,
     /// The number of the text that the user has chosen as the target of each written change.
     pub(super) targets: BTreeMap<usize, usize>,
+    /// The numbers of the written deletions.
+    pub(super) deletions: BTreeSet<usize>,
     /// The outbox number and the number of the last text of each device in each conversation.
     pub(super) last_texts: BTreeMap<(usize, ConversationId), (MessageNumber, usize)>,
     /// The messages whose deletion each device has announced.
@@ -174,6 +176,11 @@ impl Messages {
         known.flat_map(|known| known.messages.values().filter(|message| message.seq > known.cut_after))
     }
 
+    /// Returns `true` if a restore has kept this message.
+    pub(super) fn is_from_backup(&self, message: &Committed) -> bool {
+        self.conversations.get(&message.conversation).is_some_and(|known| message.seq <= known.cut_after)
+    }
+
     /// Returns `true` if the author of a message has been no member of its conversation at some time since the backup.
     pub(super) fn was_out(&self, message: &Committed) -> bool {
         let Committed { conversation, author, .. } = message;
@@ -226,6 +233,20 @@ impl Messages {
     pub(super) fn encrypted(&self) -> impl Iterator<Item = &Committed> {
         let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());
         all.filter(|message| message.body.kind() == BodyKind::ENCRYPTED)
+    }
+
+    /// Returns the committed changes of groups.
+    pub(super) fn all_changes(&self) -> impl Iterator<Item = &Committed> {
+        let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());
+        all.filter(|message| message.body.kind() == BodyKind::CHANGE)
+    }
+
+    /// Returns the committed encrypted messages, and the statements that take a message back.
+    pub(super) fn signed(&self) -> impl Iterator<Item = &Committed> {
+        let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());
+        all.filter(|message| {
+            message.body.kind() == BodyKind::ENCRYPTED || message.body.as_take_back().is_some()
+        })
     }
 
     pub(super) fn groups(&self) -> impl Iterator<Item = ConversationId> {

@@ -3,6 +3,8 @@
 //!
 //! [`swarm`] mixes their features freely. The other worlds are presets, each for a few features: see `phases.rs`.
 //!
+//! `exceptions.rs` has the cases in which a check accepts less than its property.
+//!
 //! The checkers see only what leaves the product: events, stored values, frames, and the chunks of the server's logs.
 //!
 //! | check | property | file |
@@ -24,6 +26,8 @@
 //! | I1 | a new identity, and those whom it adds, read, change and remove nothing earlier | `floors.rs`, `secrecy.rs`, `folding.rs` |
 //! | I2 | after an agreement, the member reads the earlier messages from boxes alone | `agreements.rs` |
 //! | I3 | exactly what a lost device has written is marked, and its loss changes nothing that was read | `folding.rs` |
+//! | I4 | an author's deletion succeeds above the floor, also without the right to write | `events.rs`, `deletions.rs` |
+//! | I6 | an author is told of each message that a member has missed by starting over | `receipts.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -40,6 +44,7 @@ mod delivery;
 mod device_lists;
 mod devices;
 mod events;
+mod exceptions;
 mod floors;
 mod folding;
 mod holdings;
@@ -49,6 +54,7 @@ mod messages;
 mod observed_cells;
 mod people;
 mod phases;
+mod receipts;
 mod rejoins;
 mod restores;
 mod secrecy;
@@ -70,6 +76,8 @@ pub use rejoins::REJOIN_SEEDS_FROM;
 
 use self::attacker::Attacker;
 use self::choices::Choices;
+use self::exceptions::Exceptions;
+use self::floors::Floors;
 use self::holdings::{Agreement, Holdings};
 use self::messages::{Contents, Messages};
 use self::people::{Device, Person};
@@ -85,6 +93,10 @@ pub(crate) struct Scenario {
     pub(crate) is_on: bool,
     /// `true` once the server has been restored from a backup.
     is_restored: bool,
+    /// The floors that the key logs had just before a restore.
+    lost_floors: BTreeMap<ConversationId, Floors>,
+    /// The messages that had not reached a user who has then started over.
+    unreached: BTreeSet<(UserId, MessageId)>,
     choices: Choices,
     /// The switches of the swarm that have had an effect.
     acted: BTreeSet<Switch>,
@@ -112,6 +124,8 @@ pub(crate) struct Scenario {
 struct Promises {
     /// The users whom a notice has named for a message of a device, until its acknowledgement.
     named: BTreeMap<(usize, MessageNumber), BTreeSet<UserId>>,
+    /// The id of each message in an outbox.
+    ids: BTreeMap<(usize, MessageNumber), MessageId>,
     /// The users without keys of each acknowledged message.
     without_keys: BTreeMap<MessageId, BTreeSet<UserId>>,
 }
@@ -165,6 +179,8 @@ pub enum Check {
     I1,
     I2,
     I3,
+    I4,
+    I6,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
@@ -184,7 +200,7 @@ impl Problems {
 }
 
 /// Counters of one run, or of many.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
     pub seeds: u64,
     /// Seeds with a problem.
@@ -197,10 +213,7 @@ pub struct Totals {
     pub waiting: u64,
     /// Pairs in which the device has the ciphertext, but has no right to the key.
     pub without_right: u64,
-    /// Pairs in which the user was a member without an admission, because a removal and an addition have overlapped.
-    pub not_admitted: u64,
-    /// Pairs for which no acknowledgement has promised a box, and in which no member can share the root key.
-    pub not_promised: u64,
+    pub exceptions: Exceptions,
     pub alarms: u64,
     /// Times that the user of a strict device has confirmed the members of a group.
     pub confirmations: u64,
@@ -216,6 +229,8 @@ pub struct Totals {
     pub lines: u64,
     /// Messages that an agreement has given back by a box.
     pub given_back: u64,
+    /// Pairs of an author's device and a message that it has to show as not delivered.
+    pub undelivered: u64,
 }
 
 impl Totals {
@@ -226,8 +241,7 @@ impl Totals {
         self.decrypted += other.decrypted;
         self.waiting += other.waiting;
         self.without_right += other.without_right;
-        self.not_admitted += other.not_admitted;
-        self.not_promised += other.not_promised;
+        self.exceptions.add(&other.exceptions);
         self.alarms += other.alarms;
         self.confirmations += other.confirmations;
         self.key_events += other.key_events;
@@ -237,6 +251,7 @@ impl Totals {
         self.reported_lost += other.reported_lost;
         self.lines += other.lines;
         self.given_back += other.given_back;
+        self.undelivered += other.undelivered;
     }
 }
 
@@ -247,18 +262,19 @@ impl std::fmt::Display for Totals {
             f,
             "{seeds} seeds: {sent} messages sent, {decrypted} decrypted, {waiting} still waiting, {alarms} alarms"
         )?;
-        let Self { without_right, not_admitted, not_promised, .. } = self;
-        writeln!(
-            f,
-            "unreadable: {without_right} without the right, {not_admitted} not admitted, {not_promised} not promised"
-        )?;
+        writeln!(f, "unreadable without the right: {}", self.without_right)?;
+        write!(f, "{}", self.exceptions)?;
         writeln!(
             f,
             "after restores: {} messages repeated, {} reported lost",
             self.repeated, self.reported_lost
         )?;
         writeln!(f, "timelines: {} lines compared", self.lines)?;
-        writeln!(f, "agreements: {} messages given back", self.given_back)?;
+        writeln!(
+            f,
+            "new identities: {} messages given back, {} not delivered",
+            self.given_back, self.undelivered
+        )?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(
             f,

@@ -11,9 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use iris_client_core::{ClientCore, ClientEvent, EncryptionQuery, LossCause, Query};
 use iris_store_local::SimDisk;
-use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
+use iris_types::limits::{JOURNAL_EARLY_MS, JOURNAL_ENTRY_WAIT_MS, JOURNAL_KEPT_MS};
 use iris_types::{Change, ConversationId, GroupChange, MessageId, Seq, UserId};
 
+use super::exceptions::Exception;
 use super::messages::Committed;
 use super::traffic::{KeyLogs, SentKeyEvent};
 use super::{Check, Scenario};
@@ -91,7 +92,9 @@ impl World {
     }
 
     pub(super) fn back_up_server(&mut self) -> Backup {
+        self.recorder.note(|| "phase: backup".to_owned());
         self.crash_server(false);
+        self.server.records.since_backup.clear();
         let disks =
             Vec::from_iter([&self.storage].into_iter().chain(&self.other_storages).map(|it| it.disk.copy()));
         let stored = self.encryption.wire.records.iter().filter(|(_, is_stored)| **is_stored);
@@ -111,6 +114,17 @@ impl World {
             [&mut self.storage].into_iter().chain(&mut self.other_storages).zip(backup.disks)
         {
             storage.disk = disk;
+        }
+        // The presets restore without records, as an operator does who has lost them.
+        if self.encryption.choices.swarm.is_some() {
+            let mut records = std::mem::take(&mut self.server.records.since_backup);
+            // A crash just after a commit loses its record. The manual names that limit, and the swarm leaves it out.
+            for (user, entries) in &self.encryption.wire.device_lists {
+                let missing =
+                    entries.records(user).filter(|new| !records.iter().any(|it| it.revoked == new.revoked));
+                records.extend(Vec::from_iter(missing));
+            }
+            self.begin_generation(records);
         }
         for ((.., record), is_stored) in &mut self.encryption.wire.records {
             *is_stored = backup.records.contains(record);
@@ -156,6 +170,18 @@ impl World {
                 || scenario.is_change(message.id);
             let is_right = match (counts.get(&message.id), report.as_ref().map(|lost| lost.cause)) {
                 (Some(1), None) => true,
+                (None, None) => {
+                    scenario.is_deleted_anew(message) || scenario.deleted_bodies().contains(&message.id)
+                }
+                (None, Some(LossCause::TooOld)) if self.days_ms + JOURNAL_EARLY_MS >= JOURNAL_KEPT_MS => {
+                    scenario.totals.exceptions.count(Exception::TooOld);
+                    true
+                }
+                // A copy that learns of the acknowledgement from the inbox does not know the readers.
+                (None, Some(LossCause::ReadersChanged)) if has_text && written.is_copied => {
+                    scenario.totals.exceptions.count(Exception::SentByCopy);
+                    true
+                }
                 (None, Some(LossCause::ReadersChanged)) => {
                     has_text && scenario.has_new_reader(message.conversation, readers)
                 }
@@ -214,12 +240,19 @@ impl Scenario {
     pub(super) fn lose(&mut self, ends: &BTreeMap<ConversationId, Seq>, key_logs: KeyLogs) -> Lost {
         if self.choices.swarm.is_some() {
             self.note_access();
+            self.lost_floors = self.floors();
+            // Repeated messages get other places, and a receipt may come between.
+            self.unreached.clear();
         }
         let lost = self.messages.cut(ends).into_iter().map(|message| {
             let readers = readers_of(self.wire.epoch_of(message.conversation, &message.body));
             (message, readers)
         });
         let lost: Lost = lost.collect();
+        // A repeated message reaches those who have keys by then.
+        for (message, _) in &lost {
+            self.promises.without_keys.remove(&message.id);
+        }
         self.wire.go_back_to(key_logs);
         self.is_restored = true;
         lost
@@ -265,7 +298,11 @@ impl Scenario {
 
     /// Checks the messages that were sent again although they had been `acknowledged`.
     pub(super) fn check_readers(&mut self, lost: &Lost, acknowledged: &BTreeSet<MessageId>) {
-        for (first, readers) in lost.iter().filter(|(first, _)| acknowledged.contains(&first.id)) {
+        // A copy of an outbox does not know that the original has had an acknowledgement.
+        let is_copied = |id: MessageId| self.messages.text(id).is_some_and(|text| text.is_copied);
+        for (first, readers) in
+            lost.iter().filter(|(first, _)| acknowledged.contains(&first.id) && !is_copied(first.id))
+        {
             for again in self.messages.encrypted().filter(|again| again.id == first.id) {
                 let present = readers_of(self.wire.epoch_of(again.conversation, &again.body));
                 if let Some(reader) = present.difference(readers).next() {

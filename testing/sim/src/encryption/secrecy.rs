@@ -10,10 +10,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_client_core::EncryptionStatus;
 use iris_e2ee::{DeviceList, ListMark};
 use iris_types::{BodyKind, ConversationId, KeyEventNumber, MessageId, UserId};
 
 use super::device_lists::States;
+use super::exceptions::Exception;
 use super::floors::Floors;
 use super::holdings::Holdings;
 use super::messages::{Committed, Phase};
@@ -158,7 +160,10 @@ impl Scenario {
         lists: &Lists,
     ) -> BTreeSet<MessageId> {
         let is_hidden = |message: &Committed| {
+            // A restore can lose an agreement, but the user keeps the keys.
+            let lost = self.lost_floors.get(&message.conversation);
             lists.floors.get(&message.conversation).is_some_and(|it| it.hides(message, user, &counts))
+                && !lost.is_some_and(|it| it.shows(message, user, &counts))
         };
         self.select(is_hidden)
     }
@@ -171,8 +176,14 @@ impl Scenario {
         // The device is still listed.
         let Some(withdrawal) = states.withdrawal(&thief.members()) else { return };
         // A device that was retired or renewed keeps the newest secret of the key backup.
-        // One that was never listed can have the secrets only from the recovery key.
-        let may_have_recovered = withdrawal == 0 && states.0.iter().any(DeviceList::has_recovery_key);
+        // One that was never listed, or was about to list another key of its own, can have the secrets only from the recovery key.
+        let members = thief.members();
+        let is_listed = |member| states.0.iter().any(|list| list.has_had(member));
+        let has_key_at_hand = device.status == Some(EncryptionStatus::SettingUp)
+            || self.people[device.person].configured_key.is_some();
+        let was_entering = has_key_at_hand && !members.iter().all(is_listed);
+        let may_have_recovered =
+            (withdrawal == 0 || was_entering) && states.0.iter().any(DeviceList::has_recovery_key);
         if states.begins_with_distrust(withdrawal) && !may_have_recovered {
             thief.open_key_backup(&self.wire, &user, states);
         } else {
@@ -202,9 +213,12 @@ impl Scenario {
             let is_former = |mark: ListMark| !is_own(mark) && states.position(mark) < first;
             marks.iter().any(|(named, mark)| *named == user && is_former(*mark))
                 && !self.messages.open_histories(message.conversation).contains(&true)
-                && !lists.floors.get(&message.conversation).is_some_and(|floors| {
-                    floors.has_agreed(&user, |identity| is_own(ListMark { identity, entry: 1 }))
-                })
+                && ![&lists.floors, &self.lost_floors]
+                    .into_iter()
+                    .filter_map(|all| all.get(&message.conversation))
+                    .any(|floors| {
+                        floors.has_agreed(&user, |identity| is_own(ListMark { identity, entry: 1 }))
+                    })
         });
         let earlier = self.below_floor(&user, |list| list.is_some_and(is_own), lists);
         let name = format!("the new identity of d{index}");
@@ -231,7 +245,12 @@ impl Scenario {
         re_keyed.retain(|conversation| !has_new_welcome(*conversation));
         let later = self
             .select(|message| self.phase(message) == Phase::Last && re_keyed.contains(&message.conversation));
-        let earlier = self.select(|message| earlier.contains(&message.id));
+        let mut earlier = self.select(|message| earlier.contains(&message.id));
+        for lost in &self.messages.lost {
+            if earlier.remove(&lost.id) {
+                self.totals.exceptions.count(Exception::RepeatedAfterTheft);
+            }
+        }
         let name = format!("the thief of d{device}");
         self.attempt(Check::E2, &name, Thief::new(holdings.clone()), &later, lists);
         let mut thief = Thief::new(holdings);

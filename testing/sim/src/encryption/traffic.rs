@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use iris_e2ee::{Admissions, EpochHeader, KeyEventIndex, KeysRequested, ListMark, Member, Slot, UserKeyPair};
-use iris_types::keys::{KeyAnswer, KeyEventKind, KeyRequest};
+use iris_types::keys::{KeyAnswer, KeyEventKind, KeyRequest, PutKeyEvent};
 use iris_types::request::{Answer, Request, RequestId};
 use iris_types::{Body, ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
 
@@ -27,6 +27,16 @@ pub(super) struct SentKeyEvent {
 }
 
 impl SentKeyEvent {
+    pub(super) fn of(author: &UserId, put: &PutKeyEvent) -> Self {
+        Self {
+            conversation: put.target.conversation(author),
+            number: KeyEventNumber(put.after.0 + 1),
+            kind: put.kind,
+            author: author.clone(),
+            bytes: put.rest.clone(),
+        }
+    }
+
     pub(super) const fn slot(&self) -> Slot<'_> {
         Slot { conversation: self.conversation, number: self.number, kind: self.kind, author: &self.author }
     }
@@ -120,6 +130,27 @@ impl Wire {
         self.key_logs = key_logs;
         self.restores += 1;
         self.given_prekeys.clear();
+    }
+
+    /// Returns `true` if a restore has lost key events that a device may have followed, and nothing has brought the device back
+    /// into the MLS group by this key epoch.
+    pub(super) fn is_left_outside(
+        &self,
+        conversation: ConversationId,
+        epoch: KeyEventNumber,
+        device: &[Member],
+    ) -> bool {
+        // The first key event can have been on its way between cells, and then arrives after the restore.
+        let mut lost = self.lost_key_events.keys().filter(|(of, _)| *of == conversation);
+        let first_lost = lost.find_map(|(_, lost)| {
+            let kept = self.key_log(conversation).rfind(|event| event.number < *lost && event.begins_epoch());
+            kept.map(|kept| (lost, kept))
+        });
+        first_lost.is_some_and(|(lost, kept)| {
+            let mut since =
+                self.key_log(conversation).filter(|event| (*lost..=epoch).contains(&event.number));
+            kept.number <= epoch && !since.any(|event| event.welcomes(device))
+        })
     }
 
     /// Returns the key events that clients have written into a key log, ascending.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use iris_e2ee::Header;
+use iris_e2ee::{Admission, Admissions, Header};
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::keys::{KeyAnswer, KeyRequest, PutKeyEvent};
 use iris_types::request::{Answer, Request, SendMessage};
@@ -31,7 +31,9 @@ impl World {
                 _ => Vec::new(),
             };
             for (id, request) in requests {
-                self.recorder.note(|| shortened(format!("d{index} sends #{} {}", id.0, describe(&request))));
+                let user = &self.devices[index].user;
+                self.recorder
+                    .note(|| shortened(format!("d{index} sends #{} {}", id.0, describe(user, &request))));
                 self.observe_request(index, &request);
                 self.encryption.wire.connections.entry(link).or_default().requests.insert(id, request);
             }
@@ -39,7 +41,11 @@ impl World {
     }
 
     fn observe_request(&mut self, index: usize, request: &Request) {
-        let (user, scenario) = (self.devices[index].user.clone(), &mut self.encryption);
+        if matches!(request, Request::Keys(KeyRequest::AppendDeviceList(append)) if append.begins_identity) {
+            self.note_unreached(index);
+        }
+        let user = self.devices[index].user.clone();
+        let scenario = &mut self.encryption;
         let wire = &mut scenario.wire;
         wire.active_at = self.now;
         // The server causes these when it moves a vnode.
@@ -51,13 +57,8 @@ impl World {
             Request::CreateGroup(create) => {
                 drop(scenario.messages.creations.insert(create.id, create.clone()))
             }
-            Request::Keys(KeyRequest::PutKeyEvent(PutKeyEvent {
-                target, after, kind, hash, rest, ..
-            })) => {
-                let (conversation, number) = (target.conversation(&user), KeyEventNumber(after.0 + 1));
-                let event =
-                    SentKeyEvent { conversation, number, kind: *kind, author: user, bytes: rest.clone() };
-                wire.key_events.insert(*hash, event);
+            Request::Keys(KeyRequest::PutKeyEvent(put)) => {
+                wire.key_events.insert(put.hash, SentKeyEvent::of(&user, put));
             }
             Request::Keys(KeyRequest::PutKeyEventPart(_)) => {
                 self.defect(|| "a key event has parts".to_owned())
@@ -213,11 +214,26 @@ fn has_canary(bytes: &[u8]) -> bool {
     bytes.windows(CANARY.len()).any(|window| window == CANARY.as_bytes())
 }
 
-fn describe(request: &Request) -> String {
+fn describe(user: &UserId, request: &Request) -> String {
     match request {
         Request::SendMessage(send) => format!("{send:?} {:?}", Header::of(send.body.bytes())),
+        Request::Keys(KeyRequest::PutKeyEvent(put)) => {
+            let PutKeyEvent { target, after, kind, .. } = put;
+            let admissions = SentKeyEvent::of(user, put).admissions().map(|it| describe_admissions(&it));
+            format!("PutKeyEvent {target:?} after: {after:?} {kind:?} {}", admissions.unwrap_or_default())
+        }
         other => format!("{other:?}"),
     }
+}
+
+/// Returns each admitted user with the `since`, the first byte of the identity, and the entry of the device list.
+fn describe_admissions(admissions: &Admissions) -> String {
+    let number = |number: Option<KeyEventNumber>| number.map_or("-".to_owned(), |it| it.0.to_string());
+    let users = admissions.users.iter().map(|(user, Admission { list, since })| {
+        let mark = list.map(|mark| format!("{:02x}/{}", mark.identity[0], mark.entry));
+        format!("{user}:{}:{}", number(*since), mark.unwrap_or_default())
+    });
+    format!("admits {} history:{}", Vec::from_iter(users).join(" "), number(admissions.history_from))
 }
 
 fn describe_frame(frame: &ServerFrame) -> String {

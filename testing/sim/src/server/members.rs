@@ -3,6 +3,7 @@
 //! The storage stands for the database that they share. Calls of a process that has ended are still carried out.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use iris_link::{LinkId, Routes};
 use iris_types::placement::{Cells, VnodeCount};
@@ -131,7 +132,8 @@ impl World {
         let member =
             MemberConfig { address: name.clone(), name, weight: 1, heartbeat_ms: self.options.heartbeat_ms };
         let machine =
-            Worker::join(self.worker_config(cell, index.0), member, self.wall_of(cell), self.monotonic());
+            Worker::join(self.worker_config(cell, index.0), member, self.wall_of(cell), self.monotonic())
+                .with_restored(Arc::clone(&self.server.records.removals));
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         let (worker, read_only) = (process.workers.len(), process.read_only);

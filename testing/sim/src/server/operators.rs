@@ -82,6 +82,9 @@ impl World {
 
     /// Asks for the home of some user, in order to move it.
     pub(crate) fn move_some_home(&mut self) {
+        if self.server.records.are_pending() {
+            return;
+        }
         let user = user_name(self.random.usize(..usize::from(self.options.users)));
         self.ask_about_home(user, None);
     }
@@ -107,6 +110,7 @@ impl World {
 
     pub(super) fn admin_answered(&mut self, id: u64, answer: &AdminAnswer) {
         self.encryption.operator_answered(id, answer);
+        self.record_answered(AdminId(id), answer);
         // The server is down.
         let Some(process) = &mut self.server.process else { return };
         // An order for the user's present cell cancels a move, and one for a third cell replaces it.

@@ -82,7 +82,8 @@ impl World {
             Output::Serving(served) => self.member_serves(worker, served),
             Output::Cluster(status) => self.member_sees(worker, &status),
             Output::Warning(text) => self.recorder.note(|| format!("worker {worker} warns: {text}")),
-            Output::DeviceRemoved { .. } | Output::Revoked(_) | Output::Arrival(_) | Output::Stop { .. } => {}
+            Output::Revoked(record) => self.server.records.since_backup.push(record),
+            Output::DeviceRemoved { .. } | Output::Arrival(_) | Output::Stop { .. } => {}
         }
     }
 

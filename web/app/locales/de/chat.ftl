@@ -136,6 +136,7 @@ message-not-copied = Dieser Browser lässt Iris nicht kopieren. Markiere den Tex
 ticks-waiting = Wird gesendet
 ticks-queued = In der Warteschlange
 ticks-sent = Gesendet
+ticks-undelivered = Nicht zugestellt
 ticks-delivered = Zugestellt
 ticks-read = Gelesen
 ticks-failed = Nicht gesendet

@@ -136,6 +136,7 @@ message-not-copied = This browser does not let Iris copy. Select the text, and c
 ticks-waiting = Sending
 ticks-queued = Queued
 ticks-sent = Sent
+ticks-undelivered = Not delivered
 ticks-delivered = Delivered
 ticks-read = Read
 ticks-failed = Not sent

@@ -16,11 +16,18 @@ const UNITS = [
   ['minute', 60],
 ] as const;
 
-export type Tick = 'waiting' | 'queued' | 'sent' | 'delivered' | 'read' | 'failed';
+export type Tick = 'waiting' | 'queued' | 'sent' | 'undelivered' | 'delivered' | 'read' | 'failed';
+
+/** Returns the members who have started over before a message had reached them. Their later receipts do not stand for it. */
+export function missedBy(chat: Chat, seq: number): string[] {
+  const changes = chat.keyChanges.value.filter(({ after, undelivered_after = after }) => undelivered_after < seq && seq <= after);
+  return changes.map(({ user }) => user);
+}
 
 /** Returns how far an own message has come. */
-export function tickOf(chat: Chat, { seq = 0, sending }: Pick<Item, 'seq' | 'sending'>): Tick {
+export function tickOf(chat: Chat, { seq = 0, from, sending }: Pick<Item, 'seq' | 'from' | 'sending'>): Tick {
   if (sending) return sending;
+  if (missedBy(chat, seq).some((user) => user !== from)) return 'undelivered';
   if (seq <= chat.readByOthers.value) return 'read';
   return seq <= chat.delivered.value ? 'delivered' : 'sent';
 }

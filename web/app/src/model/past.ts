@@ -29,7 +29,8 @@ export function placeOfChange({ at, after }: KeyChange, items: readonly Item[]):
  */
 export function closedCount(chat: Chat, me: string): number {
   const own = chat.keyChanges.value.findLast(({ user }) => user === me);
-  if (!own?.past_closed) return 0;
+  // After an agreement, the line stays until the keys have opened the messages.
+  if (!own || (!own.past_closed && own.agreed_by === undefined)) return 0;
   const { items } = chat.timeline;
   const earlier = items.slice(0, placeOfChange(own, items));
   const isClosed = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'no_key';

@@ -135,6 +135,7 @@ function Content({ app, chat, item, tabIndex }: PartProps<Item>): JSX.Element {
 
 function Meta({ chat, item, own }: { chat: Chat; item: Item; own: boolean }): JSX.Element {
   const ends = item.expires_at === undefined ? undefined : t('message-expires', { time: fullTime(item.expires_at) });
+  const tick = own && item.type !== 'deleted' ? tickOf(chat, item) : undefined;
   return (
     <span class="bubble-meta">
       {item.type === 'message' && item.edited && <span class="bubble-edited">{t('message-edited')}</span>}
@@ -144,8 +145,9 @@ function Meta({ chat, item, own }: { chat: Chat; item: Item; own: boolean }): JS
         </span>
       )}
       {item.sending === 'queued' && <span aria-hidden="true">{t('ticks-queued')}</span>}
+      {tick === 'undelivered' && !chat.isGroup && <span aria-hidden="true">{t('ticks-undelivered')}</span>}
       <time title={fullTime(item.sent_at)}>{timeOfDay(item.sent_at)}</time>
-      {own && item.type !== 'deleted' && <Ticks state={tickOf(chat, item)} />}
+      {tick && <Ticks state={tick} />}
     </span>
   );
 }

@@ -84,7 +84,7 @@ export function Ticks({ state }: { state: Tick }) {
       <svg width="17" height="12" viewBox="0 0 17 12" aria-hidden="true" focusable="false">
         {state === 'waiting' && <path d="M8.500 10.500a4.500 4.500 0 1 0 0-9 4.500 4.500 0 0 0 0 9ZM8.500 3.500V6l1.700 1" />}
         {state === 'queued' && <path d="M5.500 1.500h6L5.500 10.500h6Z" />}
-        {state === 'sent' && <path d="m3.500 6.500 3 3 6-7" />}
+        {(state === 'sent' || state === 'undelivered') && <path d="m3.500 6.500 3 3 6-7" />}
         {state === 'failed' && <path d="M8.500 10.500a4.500 4.500 0 1 0 0-9 4.500 4.500 0 0 0 0 9ZM8.500 3.700v3M8.500 8.500v.01" />}
         {(state === 'delivered' || state === 'read') && <path d="m1 6.500 3 3 6-7M7.300 9.300l.2.2 6-7" />}
       </svg>

@@ -7,7 +7,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { lineOf } from '../model/items.js';
+import { lineOf, missedBy } from '../model/items.js';
 import { t } from '../model/words.js';
 import { FormDialog } from './forms.js';
 import { Avatar } from './parts.js';
@@ -48,14 +48,18 @@ function Readers({ app, chat, seq }: Omit<Props, 'item'> & { seq: number }): JSX
       </p>
     );
   }
-  const read = receipts.by.filter((marks) => marks.read >= seq).map(({ user }) => user);
-  const delivered = receipts.by.filter((marks) => marks.read < seq && marks.delivered >= seq).map(({ user }) => user);
+  const missed = missedBy(chat, seq).filter((user) => user !== app.user);
+  const reached = receipts.by.filter(({ user }) => !missed.includes(user));
+  const skipped = receipts.by.filter((marks) => marks.read >= seq && missed.includes(marks.user));
+  const read = reached.filter((marks) => marks.read >= seq).map(({ user }) => user);
+  const delivered = reached.filter((marks) => marks.read < seq && marks.delivered >= seq).map(({ user }) => user);
   return (
     <>
       <People title={t('info-read-by')} users={read} />
       <People title={t('info-delivered-to')} users={delivered} />
+      <People title={t('ticks-undelivered')} users={missed} />
       <p class="hint" role="status">
-        {t('info-counts', { read: receipts.read, members: receipts.members })}
+        {t('info-counts', { read: receipts.read - skipped.length, members: receipts.members })}
       </p>
     </>
   );

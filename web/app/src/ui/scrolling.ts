@@ -165,7 +165,10 @@ function isCovered(app: App): boolean {
   return app.dialog.value !== 'none' || (app.panel.value !== 'none' && matchMedia('(max-width: 720px)').matches);
 }
 
-/** Marks the last item whose end is on the screen as read. With the newest one, all that is hidden behind it is read, too. */
+/**
+ * Marks the last item whose end is on the screen as read. With the newest one, all that is hidden behind it is read, too.
+ * A message that waits for its key has not been read, and so the mark stays before it.
+ */
 function markRead(app: App, chat: Chat, box: HTMLElement): void {
   const { items, has_newer, last_seq } = chat.timeline.state.value;
   const newest = items.findLast(({ seq }) => seq !== undefined)?.seq ?? 0;
@@ -173,5 +176,7 @@ function markRead(app: App, chat: Chat, box: HTMLElement): void {
   const bottom = box.getBoundingClientRect().bottom;
   const row = [...box.querySelectorAll<HTMLElement>('[data-seq]')].findLast((one) => one.getBoundingClientRect().bottom <= bottom + 8);
   const seq = Number(row?.dataset.seq ?? 0);
-  app.readUpTo(chat, !has_newer && seq === newest ? Math.max(seq, last_seq) : seq);
+  const seen = !has_newer && seq === newest ? Math.max(seq, last_seq) : seq;
+  const waiting = items.find((item) => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read.value);
+  app.readUpTo(chat, Math.min(seen, (waiting?.seq ?? Infinity) - 1));
 }

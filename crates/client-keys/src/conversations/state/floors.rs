@@ -21,6 +21,8 @@ pub(crate) struct KnownFloors {
     pub(crate) trail: [u8; 32],
     /// The place at which the device has once seen each user's last identity begin. No other key log moves it down.
     pub(crate) remembered: BTreeMap<UserId, (Identity, Seq)>,
+    /// The server's word on the last message that had reached each member who has started over.
+    pub(crate) undelivered: BTreeMap<UserId, Seq>,
 }
 
 impl KnownFloors {
@@ -62,7 +64,7 @@ impl KnownFloors {
         while remembered.len() > FLOOR_TERMS_MAX {
             remembered.pop_first();
         }
-        *self = Self { remembered, ..other };
+        *self = Self { remembered, undelivered: std::mem::take(&mut self.undelivered), ..other };
     }
 
     /// Returns the term of an identity for a message that names the key event `named`. `None` if it was not admitted then.

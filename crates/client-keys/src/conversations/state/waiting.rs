@@ -1,8 +1,8 @@
 //! The messages of a conversation that wait for their keys.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use iris_types::{InboxMessage, KeyEventNumber, Monotonic, Seq};
+use iris_types::{InboxMessage, KeyEventNumber, MessageId, Monotonic, Seq};
 
 use crate::conversations::halt::{Halt, Step};
 use crate::users::Moment;
@@ -17,6 +17,8 @@ pub(crate) struct WaitingMessages {
     /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
     pub(crate) pass: Option<(Moment, Seq)>,
     pub(crate) repeat_at: Option<Monotonic>,
+    /// The messages that were waiting when a restore was noticed. The inbox may bring them again, which the application is not told.
+    pub(crate) interrupted: BTreeSet<MessageId>,
 }
 
 impl WaitingMessages {

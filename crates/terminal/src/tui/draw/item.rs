@@ -159,13 +159,14 @@ fn style_of(piece: &Piece, me: &UserId) -> Style {
 
 /// Returns the signs at the end of a message: how far it can be trusted, and how far it has come.
 fn signs(app: &App, thread: &Thread, item: &Item) -> Span<'static> {
-    let (sign, colour) = match item.seq.map(|seq| thread.tick(seq)) {
+    let (sign, colour) = match item.seq.map(|seq| thread.tick(seq, &app.me)) {
         None if item.sending == Some(Sending::Queued) => {
             return Span::from(format!(" … {}", t!("queued"))).dim();
         }
         None => return Span::from(" …").dim(),
         Some(_) if item.from != app.me => (String::new(), Color::Reset),
         Some(Tick::Sent) => (" ✓".to_owned(), Color::DarkGray),
+        Some(Tick::Undelivered) => (format!(" ✓ {}", t!("undelivered")), Color::DarkGray),
         Some(Tick::Counted(have, all)) => (format!(" ✓ {have}/{all}"), Color::DarkGray),
         Some(Tick::Delivered) => (" ✓✓".to_owned(), Color::DarkGray),
         Some(Tick::Read) => (" ✓✓".to_owned(), Color::LightBlue),

@@ -70,6 +70,7 @@ impl World {
         let Ok(body) = draft else { unreachable!("short and valid content") };
         if self.write_body(index, &to, body, Bytes::from(text)).is_some() {
             self.encryption.contents.targets.insert(number, target_number);
+            self.encryption.contents.deletions.extend((switch == Switch::Deletions).then_some(number));
             self.encryption.acted.insert(switch);
         }
     }

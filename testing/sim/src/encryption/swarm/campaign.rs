@@ -22,6 +22,8 @@ pub const BUGS: &[(Bug, Check)] = &[
     (Bug::EarlierMessageEdited, Check::I1),
     (Bug::EarlierMessageRemoved, Check::I1),
     (Bug::HistoryNotBoxed, Check::I2),
+    (Bug::TakeBackNotTried, Check::I4),
+    (Bug::UndeliveredForgotten, Check::I6),
 ];
 
 /// The seeds to run, and the way to run them.
@@ -29,6 +31,8 @@ pub struct Campaign {
     pub seeds: Range<u64>,
     /// The switches of every seed. If there are none, each seed draws its own.
     pub switches: Option<Switches>,
+    /// The switches that every seed has beside those that it draws.
+    pub with: Vec<Switch>,
     /// The switches that no seed draws.
     pub without: Vec<Switch>,
     pub bug: Option<Bug>,
@@ -46,7 +50,8 @@ pub struct Summary {
 impl Campaign {
     #[must_use]
     pub fn switches_of(&self, seed: u64) -> Switches {
-        self.switches.clone().unwrap_or_else(|| Switches::draw(seed, &self.without))
+        let drawn = self.switches.clone().unwrap_or_else(|| Switches::draw(seed, &self.without));
+        self.with.iter().fold(drawn, |switches, switch| switches.with(*switch))
     }
 
     /// Runs the seeds. Passes each that fails to `failed` at once.

@@ -101,6 +101,7 @@ impl World {
         }
         let rests = self.re_key_after_thefts()
             && self.write_everywhere()
+            && self.agree_at_last()
             && self.read_histories()
             && self.open_chats()
             && self.read_timelines()
@@ -108,6 +109,7 @@ impl World {
         if rests {
             self.check_delivery();
             self.encryption.check_marks_and_lines();
+            self.encryption.check_receipts();
             self.check_timelines();
             self.encryption.check_removed_bodies();
             self.check_silence();

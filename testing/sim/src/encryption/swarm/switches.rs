@@ -195,6 +195,13 @@ impl Switches {
         self.0.iter().copied()
     }
 
+    /// Returns these switches with one more and all that it needs, and without those that turn it off.
+    #[must_use]
+    pub fn with(&self, switch: Switch) -> Self {
+        let fitting = self.iter().filter(|other| other.fits(switch));
+        Self::new(fitting.chain(switch.needs().iter().copied()).chain([switch]).collect())
+    }
+
     /// Returns these switches without one, and without those that need it.
     #[must_use]
     pub fn without(&self, switch: Switch) -> Self {

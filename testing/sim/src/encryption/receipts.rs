@@ -1,0 +1,108 @@
+//! Checks I6: no receipt covers a message that no device could open.
+//!
+//! A receipt stands for all messages up to a `seq`. So where a user has started over before a message had reached them, its
+//! author's line about the new keys has to name that message as not delivered.
+
+use iris_types::{Seq, UserId};
+
+use super::exceptions::Exception;
+use super::messages::Committed;
+use super::secrecy::Lists;
+use super::{Check, Scenario};
+use crate::device::user_name;
+use crate::world::World;
+
+impl World {
+    /// Records the messages for a user that none of the user's devices has got, if the device `index` is starting over without keys.
+    pub(super) fn note_unreached(&mut self, index: usize) {
+        let user = self.devices[index].user.clone();
+        let scenario = &mut self.encryption;
+        if !scenario.devices[index].began_anew || scenario.devices[index].was_ready {
+            return;
+        }
+        for message in scenario
+            .messages
+            .encrypted()
+            .chain(scenario.messages.all_changes())
+            .filter(|message| message.author != user && !scenario.messages.is_from_backup(message))
+        {
+            let later = (message.conversation, message.seq)..=(message.conversation, Seq(u64::MAX));
+            let mut devices =
+                self.devices.iter().zip(&scenario.devices).filter(|(process, _)| process.user == user);
+            let has_reached = devices.any(|(process, device)| {
+                process.database.messages().range(later.clone()).next().is_some()
+                    || device.last_shown.get(&message.conversation) >= Some(&message.seq)
+            });
+            if !has_reached && scenario.messages.was_member(message.conversation, &user, message.seq) {
+                scenario.unreached.insert((user.clone(), message.id));
+            }
+        }
+    }
+}
+
+impl Scenario {
+    /// Returns `true` if a later message was written for the user's former identity after the new one had begun, or the group was
+    /// changed between then and `floor`. Its receipt comes before the conversation knows of the new identity.
+    fn has_crossed(&self, message: &Committed, user: &UserId, floor: Seq, lists: &Lists) -> bool {
+        let floors = lists.floors.get(&message.conversation);
+        let texts =
+            self.messages.signed().filter(|it| floors.is_some_and(|floors| floors.hides_now(it, user)));
+        let changes = self.messages.all_changes().filter(|it| it.seq <= floor);
+        texts.chain(changes).any(|it| {
+            it.conversation == message.conversation
+                && it.seq > message.seq
+                && !self.unreached.contains(&(user.clone(), it.id))
+        })
+    }
+
+    pub(super) fn check_receipts(&mut self) {
+        let lists = self.lists();
+        let mut problems = Vec::new();
+        let mut count = 0;
+        let mut crossed = 0;
+        for (user, id) in &self.unreached {
+            let Some(message) = self.messages.encrypted().find(|it| it.id == *id) else { continue }; // A restore has lost it.
+            let conversation = message.conversation;
+            let marks = self
+                .wire
+                .epoch_of(conversation, &message.body)
+                .map(|epoch| epoch.marks())
+                .unwrap_or_default();
+            let is_closed = marks.iter().any(|(named, _)| named == user)
+                && lists.floors.get(&conversation).is_some_and(|floors| floors.hides_now(message, user));
+            let are_members = [user, &message.author].into_iter().all(|member| {
+                self.messages.is_member(conversation, member)
+                    && !self.messages.is_member_after(conversation, member, message.seq)
+            });
+            // The author's own new identity gets no lines among messages that it cannot read.
+            let is_closed = is_closed
+                && !lists
+                    .floors
+                    .get(&conversation)
+                    .is_some_and(|floors| floors.hides_now(message, &message.author));
+            let authors = self
+                .live_devices()
+                .into_iter()
+                .filter(|index| user_name(self.devices[*index].person) == message.author);
+            for index in authors.filter(|_| is_closed && are_members && !self.is_change(*id)) {
+                let mut lines = self.calm.lines.get(&(index, conversation)).into_iter().flatten();
+                let floor = lines.clone().filter(|line| line.user == *user).map(|line| line.after).max();
+                let is_named = lines.any(|line| {
+                    line.user == *user
+                        && line
+                            .undelivered_after
+                            .is_some_and(|last| last < message.seq && message.seq <= line.after)
+                });
+                count += 1;
+                if !is_named && self.has_crossed(message, user, floor.unwrap_or_default(), &lists) {
+                    crossed += 1;
+                } else if !is_named {
+                    problems.push(format!("d{index} is not told that {message} has never reached {user}"));
+                }
+            }
+        }
+        self.totals.undelivered += count;
+        (0..crossed).for_each(|_| self.totals.exceptions.count(Exception::ResetCrossed));
+        problems.into_iter().for_each(|text| self.problems.add(Check::I6, text));
+    }
+}

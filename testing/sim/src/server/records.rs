@@ -1,0 +1,110 @@
+//! The records that a server keeps beside its backups, and the part of a restore that applies them.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use iris_types::{CellId, UserId};
+use iris_worker::{
+    AdminAnswer, AdminCommand, AdminId, Cell, CellError, ClusterId, Generation, Input, RestoredRemovals,
+    Revocation, Revoked, read_restored, store_restored,
+};
+
+use super::Server;
+use crate::world::{Event, World};
+
+/// Time in milliseconds after which a record is given to the server again, because a fault has taken its answer.
+const ANSWER_MS_MAX: u64 = 2_000;
+
+#[derive(Default)]
+pub(crate) struct Records {
+    /// The records since the last backup, in the order of their commits.
+    pub(crate) since_backup: Vec<Revocation>,
+    /// The deletions that a restore keeps in force.
+    pub(super) removals: Arc<RestoredRemovals>,
+    /// The records that each cell has to apply before the server accepts a client.
+    to_repeat: VecDeque<(CellId, Revocation)>,
+    /// The command for the first of those, and its time.
+    asked: Option<(AdminId, u64)>,
+}
+
+impl Records {
+    pub(super) fn are_pending(&self) -> bool {
+        !self.to_repeat.is_empty()
+    }
+}
+
+impl Server {
+    /// Returns a worker of a cell that takes an operator's command about a user.
+    fn worker_for(&self, cell: CellId, user: &UserId) -> Option<usize> {
+        let process = self.process.as_ref().filter(|_| !self.is_starting())?;
+        if process.cluster.is_none() {
+            return Some(self.worker_of(self.vnodes.of_user(user)));
+        }
+        process.running().map(|(worker, _)| worker).find(|worker| process.cell_of(*worker) == cell)
+    }
+}
+
+impl World {
+    /// Does what `iris restore` does with the disks of a backup: begins a generation, and has the `records` applied.
+    pub(crate) fn begin_generation(&mut self, mut records: Vec<Revocation>) {
+        let seed = self.random.u64(..);
+        let now = self.wall(0);
+        let mut removals = Ok(RestoredRemovals::default());
+        for storage in [&mut self.storage].into_iter().chain(&mut self.other_storages) {
+            removals = removals.and_then(|_| {
+                let engine = storage.open(seed).map_err(anyhow::Error::msg)?.engine;
+                // The simulated server stores no such register at its start, so this one counts the vnodes that were claimed.
+                match Cell::read_or_create(&engine, self.server.vnodes, ClusterId([1; 8]), now) {
+                    Ok(_) | Err(CellError::OtherVnodeCount { .. }) => {}
+                    Err(error) => return Err(error.into()),
+                }
+                Cell::take_next_generation(&engine, Generation(0))?;
+                store_restored(&engine, &records)?;
+                anyhow::Ok(read_restored(&engine)?)
+            });
+            storage.restart(false);
+        }
+        match removals {
+            Ok(removals) => self.server.records.removals = Arc::new(removals),
+            Err(error) => self.defect(|| format!("a backup cannot be restored: {error}")),
+        }
+        records.retain(|record| record.revoked.is_known_to_0_3() || record.revoked.is_change_of_devices());
+        // A value needs the entries of the device list before it.
+        records.sort_by_key(|record| match &record.revoked {
+            Revoked::Keys(write) => (write.position, write.name.is_some()),
+            Revoked::Registration(_) => (0, false),
+            _ => (u32::MAX, false),
+        });
+        // The cells that are not the user's home ignore a record. A user who was moving in the backup gets it in the second round.
+        let rounds = self.options.cells.min(2);
+        for cell in (0..rounds).flat_map(|_| 0..self.options.cells).map(CellId) {
+            self.server.records.to_repeat.extend(records.iter().map(|record| (cell, record.clone())));
+        }
+    }
+
+    /// Gives the next record to the server, unless it is working on that.
+    pub(super) fn repeat_next_record(&mut self) {
+        let server = &self.server;
+        let is_asked = server.records.asked.is_some_and(|(_, at)| self.now < at + ANSWER_MS_MAX);
+        let Some((cell, record)) = server.records.to_repeat.front().filter(|_| !is_asked) else {
+            return; // There is nothing to do now.
+        };
+        let Some(worker) = server.worker_for(*cell, &record.user) else { return }; // The cell is not up yet.
+        let command = AdminCommand::of_revocation(record.clone());
+        let id = AdminId(self.random.u64(..));
+        self.server.records.asked = Some((id, self.now));
+        self.send_to_worker(
+            worker,
+            Event::ToWorker { life: self.server.life, worker, input: Input::Admin { id, command } },
+        );
+    }
+
+    pub(super) fn record_answered(&mut self, id: AdminId, answer: &AdminAnswer) {
+        let records = &mut self.server.records;
+        let is_awaited = records.asked.take_if(|(asked, _)| *asked == id).is_some();
+        if is_awaited && !matches!(answer, AdminAnswer::Refused(_)) {
+            records.to_repeat.pop_front();
+            self.repeat_next_record();
+        }
+    }
+}
