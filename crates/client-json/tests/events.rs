@@ -185,6 +185,7 @@ fn every_event_has_the_documented_fields() {
         change.can_agree = true;
         change.added = vec![user("adam")];
         change.agreed_by = Some(user("carol"));
+        change.undelivered_after = Some(Default::default());
         events
             .extend(codec().events(&ClientEvent::KeysChanged { with: with.clone(), changes: vec![change] }));
         events.extend(codec().events(&ClientEvent::CannotRead {

@@ -112,6 +112,9 @@ impl Keys {
         if is_behind {
             conversations.database_restored();
         }
+        if is_behind && users.own().is_none() {
+            conversations.doubt_ciphertexts();
+        }
         self.check_key_logs(turn);
     }
 

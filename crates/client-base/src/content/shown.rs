@@ -124,9 +124,7 @@ pub fn placeholder(kind: BodyKind) -> Body {
 }
 
 /// Returns a body of the kind `NO_KEY` for a message whose author had lost a device by its time.
-///
-/// # Panics
-/// Never, as [`placeholder`].
+#[expect(clippy::expect_used, reason = "one byte is a valid body of any kind")]
 #[must_use]
 pub fn no_key_after_loss() -> Body {
     Body::new(BodyKind::NO_KEY, Bytes::from_static(&[1])).expect("the body is valid")

@@ -76,7 +76,14 @@ fn edit(target: &Reference, text: &str) -> Content {
 fn force(world: &mut World, at: usize, with: &Target, content: &Content, is_quiet: bool) {
     let mut attributes = Attributes::new();
     attributes.quiet = is_quiet;
+    // Without a timeline, a device does not know where the target lies.
+    world.devices[at].has_timeline = false;
+    world.restart(at);
     assert!(matches!(send(world, at, with, crafted(content, &attributes)), Outcome::Sent { .. }));
+    world.calm();
+    world.devices[at].has_timeline = true;
+    world.restart(at);
+    world.calm();
 }
 
 /// Makes a device's keys look as release 0.3 has stored them.
@@ -281,6 +288,7 @@ fn user_whose_identity_a_restore_has_lost_starts_over_and_is_admitted_by_a_devic
     let new = add(&mut world, "bob", "new");
     world.calm();
     say(&mut world, new, &to("alice"), "again");
+    world.calm();
     say(&mut world, laptop, &to("bob"), "welcome back");
     assert!(
         history(&mut world, new, &to("alice")).ends_with(&["again".to_owned(), "welcome back".to_owned()])

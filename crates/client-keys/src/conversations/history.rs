@@ -79,7 +79,9 @@ impl Conversation {
         }
         let mut is_read = !self.is_following();
         let is_member = |user: &UserId| {
-            self.admissions.as_ref().is_none_or(|it| it.users.contains_key(user))
+            self.admissions
+                .as_ref()
+                .is_none_or(|it| it.users.get(user).is_some_and(|terms| terms.since.is_some()))
                 && !self.record.departed.contains(user)
         };
         let has_left = !is_member(w.me);

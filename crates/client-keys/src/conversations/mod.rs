@@ -61,7 +61,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_client_base::{MessageNumber, QueryNumber, StoredKeys, UnsentMessage};
 use iris_e2ee::SecretBytes;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, ConversationId, Monotonic, Policy, Target, Timestamp, UserId};
+use iris_types::{Body, ConversationId, Monotonic, Policy, Seq, Target, Timestamp, UserId};
 
 use self::announce::Announcement;
 use self::ciphertext::{CIPHERTEXTS, Ciphertext};
@@ -175,6 +175,12 @@ impl ConversationKeys {
     /// Records that the database is an earlier copy: the server has seen this device in a later state.
     pub(super) fn database_restored(&mut self) {
         self.all.values_mut().for_each(|conversation| conversation.boxes.is_outdated = true);
+    }
+
+    /// Records that another copy of this device has run. That may have encrypted the waiting messages anew, and the inbox does not
+    /// say which bytes were committed.
+    pub(super) fn doubt_ciphertexts(&mut self) {
+        self.ciphertexts.values_mut().for_each(|ciphertext| ciphertext.after = Seq(u64::MAX));
     }
 
     /// Returns a conversation for a change, which is stored at the end of the turn.

@@ -38,7 +38,7 @@ fn restore_brings_back_the_writes_to_device_lists_also_of_a_later_identity() {
         assert_eq!(ask(&mut original, "anna", request), "done");
     }
     let all = Revocation::decode_all(Revocation::encode_all(&original.revoked)).unwrap();
-    assert_eq!((all.len(), &all), (8, &original.revoked));
+    assert_eq!((all.len(), &all), (9, &original.revoked));
 
     let repeat = |world: &mut World, records: &[Revocation]| {
         for record in records {
@@ -50,8 +50,8 @@ fn restore_brings_back_the_writes_to_device_lists_also_of_a_later_identity() {
         [read_list("anna"), read_shared()].map(|request| ask(world, "anna", request))
     };
     let mut restored = with_anna(1, WorkerLimits::default());
-    assert_eq!(repeat(&mut restored, &all[1..]), ["first", "value"], "a write needs the entries before it");
-    assert_eq!(repeat(&mut restored, &all[..5]), ["first second third", "value newer key"]);
+    assert_eq!(repeat(&mut restored, &all[2..]), ["first", "value"], "a write needs the entries before it");
+    assert_eq!(repeat(&mut restored, &all[..6]), ["first second third", "value newer key"]);
     assert_eq!(ask(&mut restored, "anna", append(3, "fourth")), "done");
     assert_eq!(ask(&mut restored, "anna", share("user/key", "next")), "done");
     assert_eq!(repeat(&mut restored, &all), ["first second third fourth", "value newer next"]);

@@ -234,6 +234,15 @@ impl World {
         if scenario.is_further_deletion(settled) {
             return;
         }
+        // A device makes a deletion anew if a restore has lost it long ago. Its target can be lost, too, or below a floor by now.
+        if settled.reference.is_none() && scenario.is_restored {
+            if settled.outcome == Outcome::Failed(ContentError::UnknownMessage.into()) {
+                return scenario.totals.exceptions.count(Exception::TargetGone);
+            }
+            if settled.outcome == Outcome::Failed(ContentError::BeforeNewKeys.into()) {
+                return scenario.totals.exceptions.count(Exception::ChangeBelowFloor);
+            }
+        }
         let Some(number) = number_of(settled.reference.as_ref()) else {
             return scenario
                 .problems

@@ -70,10 +70,14 @@ impl World {
         }
         records.retain(|record| record.revoked.is_known_to_0_3() || record.revoked.is_change_of_devices());
         // A value needs the entries of the device list before it.
-        records.sort_by_key(|record| match &record.revoked {
-            Revoked::Keys(write) => (write.position, write.name.is_some()),
-            Revoked::Registration(_) => (0, false),
-            _ => (u32::MAX, false),
+        records.sort_by_key(|record| {
+            if let Revoked::Keys(write) = &record.revoked {
+                (write.position, write.name.is_some())
+            } else if matches!(record.revoked, Revoked::Registration(_)) {
+                (0, false)
+            } else {
+                (u32::MAX, false)
+            }
         });
         // The cells that are not the user's home ignore a record. A user who was moving in the backup gets it in the second round.
         let rounds = self.options.cells.min(2);

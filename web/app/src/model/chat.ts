@@ -86,6 +86,8 @@ export class Chat {
   readonly cannotRead = signal<readonly string[]>([]);
   /** The places at which a member's keys have changed. */
   readonly keyChanges = signal<readonly KeyChange[]>([]);
+  /** `true` until the first query of the chat's encryption has ended, which also brings the changes of keys. */
+  readonly awaitsKeyChanges = signal(true);
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;

@@ -128,8 +128,8 @@ export class Keys {
 
   /** Keeps the former state if there is no answer, as in a group that the user has left. */
   async readConversation(chat: Chat): Promise<void> {
-    if (!this.isOn) return;
-    chat.encryption.value = await this.#app.iris.encryption.conversation(chat.with).catch(() => chat.encryption.value);
+    if (this.isOn) chat.encryption.value = await this.#app.iris.encryption.conversation(chat.with).catch(() => chat.encryption.value);
+    chat.awaitsKeyChanges.value = false;
   }
 
   /**

@@ -23,6 +23,11 @@ export function placeOfChange({ at, after }: KeyChange, items: readonly Item[]):
   return later < 0 ? items.length : later;
 }
 
+/** Returns `true` for an item whose key this device cannot expect. */
+export function isClosed(item: Item): boolean {
+  return item.type === 'unreadable' && item.unreadable === 'no_key';
+}
+
 /**
  * Returns the number of the first items for which one line stands, because the user's new keys do not open them. All older
  * history is then closed, too.
@@ -33,7 +38,6 @@ export function closedCount(chat: Chat, me: string): number {
   if (!own || (!own.past_closed && own.agreed_by === undefined)) return 0;
   const { items } = chat.timeline;
   const earlier = items.slice(0, placeOfChange(own, items));
-  const isClosed = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'no_key';
   const firstOpen = earlier.findIndex((item) => item.type === 'message');
   return earlier.slice(0, firstOpen < 0 ? undefined : firstOpen).findLastIndex(isClosed) + 1;
 }

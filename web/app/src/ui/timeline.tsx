@@ -12,7 +12,7 @@ import { linesOf } from '../model/lines.js';
 import { isAnswered } from '../model/list.js';
 import { aboutName } from '../model/names.js';
 import { isMessage } from '../model/outbox.js';
-import { closedCount } from '../model/past.js';
+import { closedCount, isClosed } from '../model/past.js';
 import { lookAtMarks } from '../model/receipts.js';
 import { t } from '../model/words.js';
 import { focusField } from './composer.js';
@@ -45,7 +45,9 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const tabStop = items.find(({ key }) => key === focused) ?? items.findLast((item) => !isLine(item));
   const closed = closedCount(chat, app.user);
   const lastClosed = items[closed - 1];
-  const rows = items.map((item, at) => at >= closed && (
+  // One line may be about to stand for such items, so they do not show for a moment first.
+  const isHeldBack = (item: (typeof items)[number]): boolean => isClosed(item) && chat.awaitsKeyChanges.value;
+  const rows = items.map((item, at) => at >= closed && !isHeldBack(item) && (
     <Row
       key={item.key}
       app={app}
