@@ -11,7 +11,7 @@ use iris_types::limits::{
     SMALL_CONVERSATION_USERS_MAX, WELCOME_WAIT_MS,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ErrorCode, KeyEventNumber, Target, Timestamp, UserId};
+use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, Timestamp, UserId};
 
 use super::apply::{knows, lists_of};
 use super::halt::{Halt, Step};
@@ -78,12 +78,7 @@ impl Conversation {
             && self.admissions.is_some()
             && next.users.len() > SMALL_CONVERSATION_USERS_MAX
         {
-            if self.planning.create_at.is_none() {
-                // An earlier request has not named the other members as helpers.
-                let record = self.change();
-                (record.welcome_needed_in, record.welcome_asked_in) = (record.epoch, KeyEventNumber::ZERO);
-            }
-            let at = *self.planning.create_at.get_or_insert(w.cx.now.plus_millis(WELCOME_WAIT_MS));
+            let at = self.ask_members_for_welcome(w.cx.now);
             if w.cx.now < at {
                 return Err(Halt::Until(at));
             }
@@ -120,6 +115,17 @@ impl Conversation {
             return Ok(());
         }
         self.make_key_event(w, &next, &add, &surplus)
+    }
+
+    /// Has a Welcome requested once more, because an earlier request has not named the other members as helpers.
+    /// Returns the time until which the device waits for it.
+    fn ask_members_for_welcome(&mut self, now: Monotonic) -> Monotonic {
+        if self.planning.create_at.is_none() {
+            let record = self.change();
+            record.welcome_needed_in = record.epoch;
+            record.welcome_asked_in = KeyEventNumber::ZERO;
+        }
+        *self.planning.create_at.get_or_insert(now.plus_millis(WELCOME_WAIT_MS))
     }
 
     /// Returns the next admissions, with the former terms.
@@ -363,6 +369,7 @@ impl Conversation {
         if checked.is_err() {
             // The admissions may name an identity of this user that a restore has lost. Only another member can replace it.
             self.change().welcome_needed_in = self.record.epoch;
+            self.ask_members_for_welcome(w.cx.now);
             return Err(Halt::Waits(WaitReason::NotAdmitted));
         }
         let remove: Vec<Member> = remove.iter().cloned().collect();
