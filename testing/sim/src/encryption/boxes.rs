@@ -86,11 +86,9 @@ impl Scenario {
                 let Some(epoch) = self.wire.epoch_of(message.conversation, &message.body) else { continue }; // No device has read it.
                 let is_named =
                     self.promises.without_keys.get(&message.id).is_some_and(|it| it.contains(&user));
-                // The application has been told of the first copy, which had another key epoch.
-                let is_repeated = self.messages.lost.iter().any(|it| it.id == message.id);
                 if self.is_promised(message, &user) && epoch.own_box(&pairs).is_none() {
                     problems.push(format!("{message} is acknowledged without a box for {user}"));
-                } else if is_named && !is_repeated && self.has_announced_key(message, &user, lists) {
+                } else if is_named && self.has_announced_key(message, &user, lists) {
                     problems.push(format!("{message} names {user}, who had announced a key"));
                 }
             }

@@ -34,16 +34,6 @@ impl World {
                 self.ask_at_once(index, EncryptionQuery::Conversation { with: to.clone() });
             }
             EncryptionEvent::Conversation { state, .. } if is_strict => self.confirm_members(index, state),
-            EncryptionEvent::SendWaits {
-                to: Target::Group(group),
-                reason: WaitReason::Unconfirmed { user },
-                ..
-            } if self.encryption.is_restored
-                && self.encryption.devices[index].found_outside.contains(&(*group, user.clone())) =>
-            {
-                self.encryption.totals.exceptions.count(Exception::ReturnQuestioned);
-                self.ask_at_once(index, EncryptionQuery::Admit { group: *group, user: user.clone() });
-            }
             // An agreement holds for the identity that its user has seen, and another one can follow at any time.
             EncryptionEvent::Failed { failure: EncryptionFailure::SafetyNumberChanged, .. } if matches!(asked, Some(Query::Encryption(EncryptionQuery::Agree { user, .. })) if self.encryption.resets_of(user) > 1) =>
                 {}

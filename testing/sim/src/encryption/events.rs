@@ -106,7 +106,6 @@ impl World {
             ClientEvent::GroupChanged { seq: None, .. } => {
                 if let Some(Query::ChangeGroup { group, change: GroupChange::Remove(user) }) = asked {
                     device.empty_removals.insert((group, user.clone()));
-                    device.found_outside.insert((group, user.clone()));
                     self.encryption.note_empty_removal(group, user);
                 }
             }
@@ -233,15 +232,6 @@ impl World {
         let scenario = &mut self.encryption;
         if scenario.is_further_deletion(settled) {
             return;
-        }
-        // A device makes a deletion anew if a restore has lost it long ago. Its target can be lost, too, or below a floor by now.
-        if settled.reference.is_none() && scenario.is_restored {
-            if settled.outcome == Outcome::Failed(ContentError::UnknownMessage.into()) {
-                return scenario.totals.exceptions.count(Exception::TargetGone);
-            }
-            if settled.outcome == Outcome::Failed(ContentError::BeforeNewKeys.into()) {
-                return scenario.totals.exceptions.count(Exception::ChangeBelowFloor);
-            }
         }
         let Some(number) = number_of(settled.reference.as_ref()) else {
             return scenario

@@ -10,7 +10,6 @@ pub(super) enum Exception {
     NotPromised,
     RepeatedAfterTheft,
     MarkedBlindly,
-    ReturnQuestioned,
     EpochLeft,
     SecretLost,
     RepeatedLate,
@@ -42,10 +41,6 @@ impl Exception {
             ),
             Self::MarkedBlindly => (
                 "a text is marked although its device was not the lost one, because the reader has lost its root key",
-                "reference/security.md#what-the-repair-of-a-restore-costs",
-            ),
-            Self::ReturnQuestioned => (
-                "a user has to confirm a member whom they had removed, because a restore has undone that member's own departure",
                 "reference/security.md#what-the-repair-of-a-restore-costs",
             ),
             Self::EpochLeft => (

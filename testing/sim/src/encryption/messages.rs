@@ -235,12 +235,6 @@ impl Messages {
         all.filter(|message| message.body.kind() == BodyKind::ENCRYPTED)
     }
 
-    /// Returns the committed changes of groups.
-    pub(super) fn all_changes(&self) -> impl Iterator<Item = &Committed> {
-        let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());
-        all.filter(|message| message.body.kind() == BodyKind::CHANGE)
-    }
-
     /// Returns the committed encrypted messages, and the statements that take a message back.
     pub(super) fn signed(&self) -> impl Iterator<Item = &Committed> {
         let all = self.conversations.values().flat_map(|conversation| conversation.messages.values());

@@ -46,8 +46,6 @@ pub(super) struct Device {
     pub(super) old_storage: Option<MemoryDatabase>,
     /// Removals that the server has answered without a change, until the device has read the key log and rests.
     pub(super) empty_removals: BTreeSet<(ConversationId, UserId)>,
-    /// All users whom a removal by this device has found outside a group.
-    pub(super) found_outside: BTreeSet<(ConversationId, UserId)>,
     /// The time since which messages wait for the user's own admission to each group.
     pub(super) not_admitted: BTreeMap<ConversationId, u64>,
 }

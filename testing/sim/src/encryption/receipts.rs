@@ -23,7 +23,6 @@ impl World {
         for message in scenario
             .messages
             .encrypted()
-            .chain(scenario.messages.all_changes())
             .filter(|message| message.author != user && !scenario.messages.is_from_backup(message))
         {
             let later = (message.conversation, message.seq)..=(message.conversation, Seq(u64::MAX));
@@ -41,17 +40,16 @@ impl World {
 }
 
 impl Scenario {
-    /// Returns `true` if a later message was written for the user's former identity after the new one had begun, or the group was
-    /// changed between then and `floor`. Its receipt comes before the conversation knows of the new identity.
-    fn has_crossed(&self, message: &Committed, user: &UserId, floor: Seq, lists: &Lists) -> bool {
-        let floors = lists.floors.get(&message.conversation);
-        let texts =
-            self.messages.signed().filter(|it| floors.is_some_and(|floors| floors.hides_now(it, user)));
-        let changes = self.messages.all_changes().filter(|it| it.seq <= floor);
-        texts.chain(changes).any(|it| {
-            it.conversation == message.conversation
-                && it.seq > message.seq
-                && !self.unreached.contains(&(user.clone(), it.id))
+    /// Returns `true` if a later message was written for the user's former identity after the new one had begun. Its receipt comes
+    /// before the conversation knows of that.
+    fn has_crossed(&self, message: &Committed, user: &UserId, lists: &Lists) -> bool {
+        let mut later = self
+            .messages
+            .signed()
+            .filter(|it| it.conversation == message.conversation && it.seq > message.seq);
+        later.any(|it| {
+            !self.unreached.contains(&(user.clone(), it.id))
+                && lists.floors.get(&it.conversation).is_some_and(|floors| floors.hides_now(it, user))
         })
     }
 
@@ -86,7 +84,6 @@ impl Scenario {
                 .filter(|index| user_name(self.devices[*index].person) == message.author);
             for index in authors.filter(|_| is_closed && are_members && !self.is_change(*id)) {
                 let mut lines = self.calm.lines.get(&(index, conversation)).into_iter().flatten();
-                let floor = lines.clone().filter(|line| line.user == *user).map(|line| line.after).max();
                 let is_named = lines.any(|line| {
                     line.user == *user
                         && line
@@ -94,7 +91,7 @@ impl Scenario {
                             .is_some_and(|last| last < message.seq && message.seq <= line.after)
                 });
                 count += 1;
-                if !is_named && self.has_crossed(message, user, floor.unwrap_or_default(), &lists) {
+                if !is_named && self.has_crossed(message, user, &lists) {
                     crossed += 1;
                 } else if !is_named {
                     problems.push(format!("d{index} is not told that {message} has never reached {user}"));

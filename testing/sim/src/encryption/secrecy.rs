@@ -10,7 +10,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::EncryptionStatus;
 use iris_e2ee::{DeviceList, ListMark};
 use iris_types::{BodyKind, ConversationId, KeyEventNumber, MessageId, UserId};
 
@@ -176,14 +175,8 @@ impl Scenario {
         // The device is still listed.
         let Some(withdrawal) = states.withdrawal(&thief.members()) else { return };
         // A device that was retired or renewed keeps the newest secret of the key backup.
-        // One that was never listed, or was about to list another key of its own, can have the secrets only from the recovery key.
-        let members = thief.members();
-        let is_listed = |member| states.0.iter().any(|list| list.has_had(member));
-        let has_key_at_hand = device.status == Some(EncryptionStatus::SettingUp)
-            || self.people[device.person].configured_key.is_some();
-        let was_entering = has_key_at_hand && !members.iter().all(is_listed);
-        let may_have_recovered =
-            (withdrawal == 0 || was_entering) && states.0.iter().any(DeviceList::has_recovery_key);
+        // One that was never listed can have the secrets only from the recovery key.
+        let may_have_recovered = withdrawal == 0 && states.0.iter().any(DeviceList::has_recovery_key);
         if states.begins_with_distrust(withdrawal) && !may_have_recovered {
             thief.open_key_backup(&self.wire, &user, states);
         } else {
