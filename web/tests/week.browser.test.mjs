@@ -440,12 +440,11 @@ test('the count notices trouble: Heidi loses her only phone and her password, an
     await page.waitForSelector('text=Your new keys do not open the earlier messages');
     await phone.picture('after starting over');
     assert.ok(faultsOf(await phone.screen(), everybody, phone).some((fault) => fault.startsWith('missing: Welcome, Heidi!')));
-    everybody.resets.push({ of: heidi, readers: [...everybody.members] });
-    await write(phone, everybody, 'I have a new phone.');
   }, await organisation.link('recover', '--user', 'heidi'));
   const trouble = takeTrouble().join('\n');
   assert.match(trouble, /question: Approve this browser/);
 
+  everybody.resets.push({ of: heidi, readers: [...everybody.members] });
   await alice.devices[0].use(async (device) => {
     await device.openChat(EVERYBODY);
     const button = device.page.getByRole('button', { name: 'Give Heidi the earlier messages' });

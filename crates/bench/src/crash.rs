@@ -333,9 +333,7 @@ impl Run {
         let users = self.users.len();
         self.wait_until("the rest", |run| {
             let tally = &run.recorder.tally;
-            tally.synced == users
-                && run.generator.cores().all(ClientCore::is_idle)
-                && tally.shown >= tally.acked
+            tally.synced == users && run.generator.cores().all(ClientCore::is_idle) && tally.is_delivered()
         })?;
         self.recorder.observe(Observation::Converged);
         for index in 0..users {

@@ -30,6 +30,8 @@ pub struct Recorder {
     devices: Vec<Recorded>,
     /// `true` for each message whose sender has received the acknowledgement.
     acked: Vec<bool>,
+    /// `true` for each message whose sender has received its entry in the sender's own inbox.
+    echoed: Vec<bool>,
 }
 
 /// Counters of the messages and devices.
@@ -39,8 +41,18 @@ pub struct CrashTally {
     pub acked: u64,
     pub refused: u64,
     pub shown: u64,
+    /// Number of messages whose senders have received their own inbox entries. Such an entry can come after the acknowledgement.
+    pub echoed: u64,
     /// Number of devices that have received their inbox.
     pub synced: usize,
+}
+
+impl CrashTally {
+    /// Returns `true` if each acknowledged message has reached the inboxes of its recipient and of its sender.
+    #[must_use]
+    pub const fn is_delivered(&self) -> bool {
+        self.shown >= self.acked && self.echoed >= self.acked
+    }
 }
 
 /// State of a simulated device, which continues when its client is restarted.
@@ -80,6 +92,7 @@ impl Recorder {
             clock,
             devices: Vec::new(),
             acked: Vec::new(),
+            echoed: Vec::new(),
         }
     }
 
@@ -247,6 +260,9 @@ impl Recorder {
                 self.seen(offset.0, (sent.conversation, sent.seq), sent.id, &own, None)
             }
         };
+        if seen.from == self.history.user(&own) {
+            self.tally.echoed += u64::from(set_flag(&mut self.echoed, seen.message));
+        }
         self.fact(index, Fact::Delivered(seen));
     }
 
@@ -267,7 +283,7 @@ impl Recorder {
     fn answered(&mut self, index: usize, message: Message, outcome: Outcome) {
         match outcome {
             Outcome::Sent { conversation, seq, sent_at, .. } => {
-                self.count_acked(message);
+                self.tally.acked += u64::from(set_flag(&mut self.acked, message));
                 let conversation = self.history.conversation(conversation);
                 let fact = SendFact::Ok { message, conversation, seq: seq.0, sent_at: sent_at.0 };
                 self.fact(index, Fact::Send(fact));
@@ -280,15 +296,6 @@ impl Recorder {
                     Fact::Send(SendFact::Fail { message, code: failure.to_released().code as u16 }),
                 );
             }
-        }
-    }
-
-    fn count_acked(&mut self, message: Message) {
-        if self.acked.len() <= message.index() {
-            self.acked.resize(message.index() + 1, false);
-        }
-        if let Some(known) = self.acked.get_mut(message.index()) {
-            self.tally.acked += u64::from(!std::mem::replace(known, true));
         }
     }
 
@@ -480,6 +487,14 @@ impl Application for Recorder {
         self.set_synced(index, false);
         self.fact(index, Fact::Login(LoginFact::Closed));
     }
+}
+
+/// Sets the flag of a message. Returns `true` if it was not set before.
+fn set_flag(flags: &mut Vec<bool>, message: Message) -> bool {
+    if flags.len() <= message.index() {
+        flags.resize(message.index() + 1, false);
+    }
+    flags.get_mut(message.index()).is_some_and(|flag| !std::mem::replace(flag, true))
 }
 
 fn hash_of(body: &Body) -> u64 {

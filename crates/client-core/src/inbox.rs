@@ -1,5 +1,7 @@
 //! Processes the entries of the user's inbox: stores them, passes them to the application, and acknowledges them.
 
+mod cursor_check;
+
 use std::collections::VecDeque;
 
 use iris_client_base::RetryDelay;
@@ -11,6 +13,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
 use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
 
+use self::cursor_check::{CursorCheck, LastEntry};
 use crate::conversations::Conversations;
 use crate::journal::LastMessage;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -38,18 +41,10 @@ pub(crate) struct Inbox {
     last_message: Option<LastMessage>,
     /// `false` for a load generator, which notices no repeated message.
     pub(crate) keeps_last_message: bool,
-    /// Cursor of this device as the server has stored it, received at the login. Its offset is the server's, not that
-    /// of the local database.
-    server_cursor: Cursor,
+    check: CursorCheck,
     /// `true` once the server has accepted the device's cursor by answering a sync on this connection. Until then the
     /// device sends no acknowledgements or read markers, because the server may have been restored from a backup.
     is_accepted: bool,
-    /// `true` once a page of this connection has arrived. [`Self::is_accepted`] follows when it has been decrypted.
-    is_cursor_confirmed: bool,
-    /// `true` if the last first page of a connection has begun with a gap behind the device's cursor.
-    began_with_gap: bool,
-    /// `true` once the device has noticed a restore, until it has recorded the server's new generation.
-    has_started_over: bool,
     stored: Offset,
     /// Offset up to which the device has acknowledged the inbox on this connection.
     acknowledged: Offset,
@@ -91,11 +86,8 @@ impl Inbox {
             fingerprint_before: None,
             last_message,
             keeps_last_message: true,
-            server_cursor: Cursor::default(),
+            check: CursorCheck::default(),
             is_accepted: false,
-            is_cursor_confirmed: false,
-            began_with_gap: false,
-            has_started_over: false,
             stored: cursor.offset,
             acknowledged: cursor.offset,
             unacknowledged_bytes: 0,
@@ -125,9 +117,8 @@ impl Inbox {
 
     /// Prepares the sync on a new connection. `cursor` is the device's cursor as the server has stored it.
     pub(crate) fn connected(&mut self, cursor: Cursor) {
-        self.server_cursor = cursor;
+        self.check.connected(cursor);
         self.is_accepted = false;
-        self.is_cursor_confirmed = false;
         // If the local database is new, the device has fewer entries than it has acknowledged. It acknowledges them
         // again.
         self.acknowledged = self.local(cursor.offset).min(self.received);
@@ -145,10 +136,9 @@ impl Inbox {
         if refused == Offset::ZERO {
             return false;
         }
-        let from = if refused == self.server_cursor.offset { Cursor::default() } else { self.server_cursor };
+        let from = self.check.start_over(refused);
         let at = Offset(self.received.0 + 1);
         self.base = at;
-        self.has_started_over = true;
         self.received = self.local(from.offset);
         self.fingerprint = from.fingerprint;
         self.acknowledged = self.received;
@@ -182,35 +172,25 @@ impl Inbox {
 
     /// Returns `true` if the login has shown that the server still has the device's last entry.
     pub(crate) fn is_cursor_known(&self) -> bool {
-        self.server_cursor == Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint }
+        self.check.server_cursor() == self.last_entry().cursor
     }
 
-    /// Returns the device's last entry if that is a message which the first page of this connection has to confirm.
-    fn unconfirmed_message(&self) -> Option<LastMessage> {
-        let is_unacknowledged = self.server_cursor.offset < self.remote(self.received);
-        self.last_message
-            .filter(|last| last.offset == self.received && is_unacknowledged && !self.is_cursor_confirmed)
+    fn last_entry(&self) -> LastEntry {
+        LastEntry {
+            cursor: Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint },
+            message: self.last_message.filter(|last| last.offset == self.received),
+        }
     }
 
     /// Takes the beginning of a page, or its end if it has no entries. Returns `false` if it shows that the server has another
     /// entry at the device's cursor.
     pub(crate) fn confirm_cursor(&mut self, has_gap: bool, first: Option<&Entry>) -> bool {
-        if !self.is_cursor_confirmed {
-            self.began_with_gap = has_gap && self.remote(self.received) > Offset::ZERO;
-        }
-        let Some(last) = self.unconfirmed_message() else {
-            self.is_cursor_confirmed = true;
-            return true;
-        };
-        let cursor = Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint };
-        // An entry that has expired is no sign of a restore.
-        self.is_cursor_confirmed = has_gap || first.is_some_and(|entry| last.is_entry(cursor, entry));
-        self.is_cursor_confirmed
+        self.check.confirm(self.last_entry(), has_gap, first)
     }
 
     /// Returns `true` if the server has put off the first sync of this connection, and may have lost the device's last entry.
     pub(crate) fn is_check_put_off(&self) -> bool {
-        let is_unconfirmed = !self.is_cursor_known() && !self.is_behind(self.server_cursor.offset);
+        let is_unconfirmed = !self.is_cursor_known() && !self.is_behind(self.check.server_cursor().offset);
         !self.is_accepted && matches!(self.sync, Sync::At(_)) && is_unconfirmed
     }
 
@@ -233,7 +213,7 @@ impl Inbox {
     /// Returns `true` if the server has accepted the device's cursor unchecked, because the entries behind it were gone. The device
     /// asks when it finds a new generation.
     pub(crate) fn take_unchecked(&mut self) -> bool {
-        !std::mem::take(&mut self.has_started_over) && self.began_with_gap
+        self.check.take_unchecked()
     }
 
     /// Returns `true` if the device has received less than `acknowledged`, which is an offset of the server.
@@ -306,6 +286,7 @@ impl Inbox {
             if !self.advance(offset, fingerprint_of(&entry), outputs)? {
                 continue; // The entry was received before.
             }
+            self.note_last_message(offset, &entry, outputs);
             match entry {
                 Entry::Whole(entry) => self.deliver(offset, entry.item, conversations, outputs),
                 Entry::OwnSent(_) | Entry::QueuedSent(_) | Entry::QueuedRefused(_) => own.push(entry),
@@ -388,12 +369,7 @@ impl Inbox {
             Sync::At(at) => at <= now,
             Sync::Requested(_) | Sync::Live => false,
         };
-        let offset = self.remote(self.received);
-        let cursor = match self.unconfirmed_message() {
-            Some(last) => Cursor { offset: Offset(offset.0 - 1), fingerprint: last.before },
-            None => Cursor { offset, fingerprint: self.fingerprint },
-        };
-        (due && self.has_room()).then_some(cursor)
+        (due && self.has_room()).then(|| self.check.sync_from(self.last_entry()))
     }
 
     pub(crate) fn sync_requested(&mut self, request: RequestId) {
@@ -455,6 +431,18 @@ impl Inbox {
         }
     }
 
+    /// Records an entry whose message a restore can bring again. Only this device itself repeats one that it has sent.
+    fn note_last_message(&mut self, offset: Offset, entry: &Entry, outputs: &mut TurnOutputs) {
+        if self.keeps_last_message
+            && !matches!(entry, Entry::OwnSent(_))
+            && let Some((_, sent_at)) = LastMessage::id_and_time(entry)
+        {
+            let last = LastMessage { offset, sent_at, before: self.fingerprint_before };
+            self.last_message = Some(last);
+            outputs.set_last_message(last);
+        }
+    }
+
     fn deliver(
         &mut self,
         offset: Offset,
@@ -464,11 +452,6 @@ impl Inbox {
     ) {
         if let InboxItem::Message(message) = &item {
             conversations.learn_of(message);
-            if self.keeps_last_message {
-                let last = LastMessage { offset, sent_at: message.sent_at, before: self.fingerprint_before };
-                self.last_message = Some(last);
-                outputs.set_last_message(last);
-            }
         }
         self.unacknowledged_bytes += match &item {
             InboxItem::Message(message) => message.body.bytes().len(),

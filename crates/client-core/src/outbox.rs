@@ -258,20 +258,31 @@ impl Outbox {
         outcome: Outcome,
         outputs: &mut TurnOutputs,
     ) -> Option<UnsentMessage> {
-        let failed = matches!(outcome, Outcome::Failed(_));
         if self.is_repeat(number) {
-            return self.remove(number, failed);
+            return self.remove(number, matches!(outcome, Outcome::Failed(_)));
         }
+        let (unsent, settled) = self.store_result(number, outcome, outputs)?;
+        self.unprocessed.insert(number);
+        outputs.then(AfterStored::Event(ClientEvent::Settled(settled)));
+        Some(unsent)
+    }
+
+    /// Removes a message, and stores its final result.
+    fn store_result(
+        &mut self,
+        number: MessageNumber,
+        outcome: Outcome,
+        outputs: &mut TurnOutputs,
+    ) -> Option<(UnsentMessage, SettledMessage)> {
+        let failed = matches!(outcome, Outcome::Failed(_));
         let unsent = self.remove(number, failed)?;
         let UnsentMessage { to, id, reference, .. } = unsent.clone();
-        self.unprocessed.insert(number);
         let settled = SettledMessage { number, to, id, reference, outcome };
         outputs.store(StoreOperation::Settle(settled.clone()));
-        outputs.then(AfterStored::Event(ClientEvent::Settled(settled)));
         if failed && let Some(lane) = self.lanes.get_mut(&unsent.to) {
             lane.last_failure = outputs.newest_token();
         }
-        Some(unsent)
+        Some((unsent, settled))
     }
 
     /// Records that the application has processed the result of a message.

@@ -199,6 +199,13 @@ impl Floors {
         None
     }
 
+    /// Returns `true` if the key log has admitted an identity only after the message `seq`.
+    #[must_use]
+    pub fn precedes(&self, seq: Seq, user: &UserId, identity: [u8; 16]) -> bool {
+        let mut terms = self.users.get(user).into_iter().flat_map(|standing| standing.terms.values());
+        terms.find(|term| term.identity == Some(identity)).is_some_and(|term| seq <= term.began)
+    }
+
     /// Keeps at most `most` terms. Forgets users who have left, and then the oldest terms of the user who has most.
     pub fn shrink_to(&mut self, most: usize) {
         let mut count: usize = self.users.values().map(|standing| standing.terms.len()).sum();

@@ -5,7 +5,7 @@
 //! a changed client could as well send its deletion without starting over.
 //!
 //! Receipts stand for all messages up to a `seq`. So the conversation also remembers how far a member had got before starting over.
-//! Authors can then tell the messages that no receipt really covers.
+//! Authors can then tell the messages that no receipt really covers. Receipts of the new identity count only once it is admitted.
 //!
 //! ```text
 //! row: count · for each such member: name 1+n · seq · then the floors
@@ -63,6 +63,12 @@ pub(crate) fn limits(conversation: &Conversation, user: &UserId) -> Term {
     let floors =
         conversation.key_log.as_ref().and_then(|log| Floors::decode(&split_row(&log.floors).ok()?.1).ok());
     floors.and_then(|floors| floors.term(user, KeyEventNumber(u64::MAX))).unwrap_or_default()
+}
+
+/// Returns `true` if the key log admits a user with another identity than this one, which then cannot open what is being written.
+#[must_use]
+pub fn admits_other_identity(conversation: &Conversation, user: &UserId, identity: [u8; 16]) -> bool {
+    limits(conversation, user).identity.is_some_and(|admitted| admitted != identity)
 }
 
 /// Returns the members who have started over before all messages had reached them, each with the last `seq` that had. Only a

@@ -5,7 +5,8 @@
 //! 1. entry: owner of the inbox, [`crate::item`]
 //! 2. group message: number of recipients, each: user, flags 1 ([`Recipient`]), for the author the device, and for
 //!    a user who has moved the version 2 of the home; then the message as in [`crate::item`]
-//! 3. receipt markers: user, the other user of the conversation, or 0 and a group 16, delivered, read
+//! 3. receipt markers: user, the other user of the conversation, or 0 and a group 16, delivered, read, and for a user who
+//!    has reset the identity the first 16 bytes of its hash
 //! 4. block: user, blocked user, on 1
 //! 5. queued message: sender, device, target as in 3, id 16, 1 and the previous id 16 or 0, body
 //! 6. entry or block for a user who has moved: version 2 of the user's home, forward 1 or 4
@@ -52,6 +53,8 @@ pub enum Forward {
         user: UserId,
         target: Target,
         marks: ReceiptMarkers,
+        /// See [`crate::UserState::later_identity`].
+        identity: Option<[u8; 16]>,
     },
     /// Tells the vnode of `user` that `user` has blocked `other`, or has unblocked `other` if `on` is `false`.
     Block {
@@ -216,11 +219,12 @@ impl Forward {
                 recipients.iter().for_each(|recipient| recipient.put(&mut bytes));
                 item::put_message(&mut bytes, message, message.origin.as_ref());
             }
-            Self::ReceiptMarkers { user, target, marks } => {
+            Self::ReceiptMarkers { user, target, marks, identity } => {
                 bytes.put_u8(3);
                 put_name(&mut bytes, user.as_bytes());
                 put_target(&mut bytes, target);
                 item::put_marks(&mut bytes, *marks);
+                bytes.extend(identity.iter().flatten());
             }
             Self::Block { user, version, other, on } => {
                 put_version(&mut bytes, *version);
@@ -293,8 +297,9 @@ impl Forward {
             3 => {
                 let (user, target) = (reader.user()?, read_target(&mut reader)?);
                 let marks = item::read_marks(&mut reader)?;
+                let identity = (!reader.is_empty()).then(|| reader.array()).transpose()?;
                 reader.end()?;
-                Ok(Self::ReceiptMarkers { user, target, marks })
+                Ok(Self::ReceiptMarkers { user, target, marks, identity })
             }
             4 => {
                 let (user, other, on) = (reader.user()?, reader.user()?, reader.flag()?);

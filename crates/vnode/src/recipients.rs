@@ -16,10 +16,12 @@ pub fn exists(state: &UserState) -> bool {
     state.account.is_some() || state.devices.as_ref().is_some_and(|devices| devices.last_seen > Timestamp(0))
 }
 
-/// Returns `true` if the user exists and is not suspended.
+/// Returns `true` if the user exists and is not suspended. So does one of whom a restore has kept only the device list, because
+/// senders then repeat the lost messages.
 #[must_use]
 pub fn is_reachable(state: &UserState) -> bool {
-    exists(state) && state.account.as_ref().is_none_or(|account| !account.is_suspended)
+    let has_device_list = state.keys.as_ref().is_some_and(|keys| keys.has_device_list());
+    (exists(state) || has_device_list) && state.account.as_ref().is_none_or(|account| !account.is_suspended)
 }
 
 /// Returns the recipient of the next direct message from `author`, if the recipient's vnode has to be asked first.

@@ -183,8 +183,8 @@ impl UserState {
         if let Some(devices) = &mut self.devices {
             devices.correct_dates(times);
         }
-        if let Some(keys) = &mut self.keys {
-            times.correct(&mut keys.reset_at, 0); // Until that date the user would give no read receipts.
+        if let Some(reset) = self.keys.as_mut().and_then(|keys| keys.reset.as_mut()) {
+            times.correct(&mut reset.at, 0); // Until that date the user would give no read receipts.
         }
         self.revoked.as_mut().is_some_and(|revoked| revoked.correct_dates(times))
     }

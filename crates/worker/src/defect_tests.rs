@@ -192,7 +192,7 @@ const STEPS: &[(&str, Step)] = &[
         forward_committed(&mut worker.vnodes, &mut worker.cx, VnodeId(0), NOWHERE, Position(1));
     }),
     ("mark for a conversation that is not loaded", |worker, chunk| {
-        apply_receipt(&mut worker.vnodes, &mut worker.cx, NOTHING, &user("alice"), ReceiptMarkers::default(), chunk);
+        apply_receipt(&mut worker.vnodes, &mut worker.cx, NOTHING, &user("alice"), None, ReceiptMarkers::default(), chunk);
     }),
     ("block for a user who is not in memory", |worker, chunk| {
         take_block(&mut worker.vnodes, &mut worker.cx, NOBODY, &user("bob"), true, chunk);

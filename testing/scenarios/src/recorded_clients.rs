@@ -126,7 +126,7 @@ impl RecordedClients {
         self.turn_until(|clients| {
             let tally = clients.recorder.tally;
             tally.synced == clients.users.len()
-                && tally.shown >= tally.acked
+                && tally.is_delivered()
                 && clients.generator.cores().all(ClientCore::is_idle)
         })?;
         self.recorder.observe(Observation::Converged);

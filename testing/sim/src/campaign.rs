@@ -111,7 +111,7 @@ pub fn bug_named(name: &str) -> Option<Bug> {
         .chain(REMOVAL_BUGS)
         .chain(SURVIVED)
         .chain(of_encryption)
-        .chain(crate::encryption::swarm::campaign::BUGS.iter().map(|(bug, _)| bug))
+        .chain(crate::encryption::swarm::campaign::BUGS.iter().map(|(bug, ..)| bug))
         .chain(crate::gateways::BUGS.iter().map(|(bug, _)| bug))
         .copied()
         .find(|bug| format!("{bug:?}") == name)

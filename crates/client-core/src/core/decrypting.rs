@@ -7,6 +7,7 @@ use iris_types::{InboxEntry, InboxItem};
 
 use super::encryption::Encryption;
 use crate::inbox::MissingEntries;
+use crate::outbox::InDoubt;
 use crate::{ClientCore, Now, QueryNumber};
 
 impl ClientCore {
@@ -37,7 +38,10 @@ impl ClientCore {
         if let Some(read) = self.queries.history_read(query) {
             read.narrow(&mut page);
         }
-        let sought = sought.map(|send| Sought { number: send.number, id: send.id, body: send.body });
+        let sought = sought.map(|InDoubt { number, id, body, .. }| {
+            let has_own_id = self.outbox.find(id, page.conversation, &self.config.user) == Some(number);
+            Sought { number, id, has_own_id, body }
+        });
         encryption.keys.hold_page(query, with, sought, page, now.monotonic);
     }
 

@@ -71,7 +71,9 @@ impl ClientCore {
         let to = turn.unsent.to.clone();
         let is_first = turn.before.is_none();
         let may_have_new_identity = self.encryption.as_ref().is_some_and(|it| {
-            it.keys.has_started_over(&self.config.user) && it.keys.ciphertext(turn.unsent).is_none()
+            !it.trusts_complete_drafts
+                && it.keys.has_started_over(&self.config.user)
+                && it.keys.ciphertext(turn.unsent).is_none()
         });
         let result = match Draft::of(&turn.unsent.body) {
             None => Err(Incomplete::Failed(ErrorCode::InvalidBody.into())),
@@ -218,7 +220,7 @@ impl ClientCore {
         let Some(target) = content.target().filter(|_| !self.outbox.is_repeat(number)) else {
             return Ok(()); // It is no change, or is repeated.
         };
-        let Some(name) = self.resolve(target, number, to)? else { return Ok(()) }; // A complete draft names its target.
+        let Some(name) = self.resolve(target, number, to)? else { return Ok(()) }; // Readers apply the floor in any case.
         match self.target_facts(to, &name) {
             Poll::Pending => Err(Incomplete::Target),
             Poll::Ready(facts) => facts.map_or(Ok(()), |facts| self.check_floor(content, facts.seq, to, now)),

@@ -22,6 +22,8 @@ pub(super) struct Encryption {
     pub(super) waiting_drafts: Vec<MessageNumber>,
     /// Events of changes that wait until the timeline has accepted them, each with its limit.
     pub(super) unchecked_changes: Vec<(ClientEvent, Seq)>,
+    /// See [`ClientCore::trusting_complete_drafts`].
+    pub(super) trusts_complete_drafts: bool,
 }
 
 impl ClientCore {
@@ -49,6 +51,7 @@ impl ClientCore {
             timers: Timers::restore(&stored.take_all(timers::PREFIX)),
             waiting_drafts: Vec::new(),
             unchecked_changes: Vec::new(),
+            trusts_complete_drafts: false,
         }));
         core
     }
@@ -101,6 +104,16 @@ impl ClientCore {
     pub fn keeping_alarms(mut self, keeps: bool) -> Self {
         if keeps && let Some(encryption) = &mut self.encryption {
             encryption.keys.keep_alarms(&mut self.outputs);
+        }
+        self
+    }
+
+    /// With `trusts`, the client sends a draft that has its attributes even if its target lies below the user's floor. It is meant
+    /// for tests that play a changed client, against which the server and the readers have to hold.
+    #[must_use]
+    pub fn trusting_complete_drafts(mut self, trusts: bool) -> Self {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.trusts_complete_drafts = trusts;
         }
         self
     }

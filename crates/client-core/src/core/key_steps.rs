@@ -42,7 +42,9 @@ impl ClientCore {
                 encryption.keys.creation_asked(number, group.members.clone(), group.policy);
                 false
             }
-            Query::ChangeGroup { group, change } => encryption.keys.change_asked(number, *group, change),
+            Query::ChangeGroup { group, change } => {
+                encryption.keys.change_asked(number, *group, change, &self.config.user)
+            }
             _ => false,
         }
     }

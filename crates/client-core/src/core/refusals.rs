@@ -82,7 +82,9 @@ impl ClientCore {
         let failure = self.reason_of(number, failure.into());
         if self.outbox.is_repeat(number) {
             self.journal_work().repeat_refused(number, failure);
-        } else if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(failure), &mut self.outputs) {
+        } else if !self.journal_work().follow_up_failed(number, failure)
+            && let Some(unsent) = self.outbox.settle(number, Outcome::Failed(failure), &mut self.outputs)
+        {
             self.encrypted_settled(&unsent, Outcome::Failed(failure));
         }
     }

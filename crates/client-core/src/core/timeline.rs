@@ -8,8 +8,8 @@ use iris_types::request::{HistoryPage, Request};
 use iris_types::{Attributes, Refusal, Target};
 
 use crate::{
-    ClientCore, ClientEvent, Content, Draft, MessageName, NewMessage, Now, Query, QueryError, QueryNumber,
-    Reference, TimelineNotice, TimelineQuery,
+    ClientCore, ClientEvent, Content, Draft, MessageName, Now, Query, QueryError, QueryNumber, Reference,
+    TimelineNotice, TimelineQuery,
 };
 
 impl ClientCore {
@@ -159,7 +159,7 @@ impl ClientCore {
             let draft = Draft { content: Content::Deletion { target }, attributes: Some(attributes) };
             if let Ok(body) = draft.to_body() {
                 // If the outbox is full, the leftovers stay on the server.
-                _ = self.outbox.accept(NewMessage::new(to, body), None, &mut self.outputs);
+                self.journal_work().send_follow_up(to, body, None);
             }
         }
         self.journal.deleted.add(name, &mut self.outputs);

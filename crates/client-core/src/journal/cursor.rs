@@ -6,14 +6,14 @@
 
 use iris_client_base::StoredKeys;
 use iris_protocol::client::Entry;
-use iris_types::{Cursor, Fingerprint, InboxEntry, InboxItem, Offset, Timestamp};
+use iris_types::{Cursor, Fingerprint, InboxEntry, InboxItem, MessageId, Offset, Timestamp};
 
 use super::stored;
 use crate::turn_outputs::TurnOutputs;
 
 const LAST_MESSAGE: &str = "j/cursor";
 
-/// The newest message of the inbox that this device has not sent itself.
+/// The newest message of the inbox that this device has not sent itself, or the newest result of a queued message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LastMessage {
     /// Its offset in the local database.
@@ -45,15 +45,22 @@ impl LastMessage {
 
     /// Returns `true` if `entry` is this message at `cursor`, which has the server's offset.
     pub(crate) fn is_entry(&self, cursor: Cursor, entry: &Entry) -> bool {
-        let (id, sent_at) = match entry {
-            Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
-                (message.id, message.sent_at)
-            }
-            Entry::OwnSent(own) => (own.id, own.sent_at),
-            _ => return false,
-        };
         entry.offset() == cursor.offset
-            && cursor.fingerprint == Some(Fingerprint::of_message(id))
-            && sent_at == self.sent_at
+            && Self::id_and_time(entry).is_some_and(|(id, sent_at)| {
+                cursor.fingerprint == Some(Fingerprint::of_message(id)) && sent_at == self.sent_at
+            })
+    }
+
+    /// Returns the id and the time of the message from which an entry has its fingerprint. A refused message has the time 0.
+    pub(crate) const fn id_and_time(entry: &Entry) -> Option<(MessageId, Timestamp)> {
+        match entry {
+            Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                Some((message.id, message.sent_at))
+            }
+            Entry::OwnSent(own) => Some((own.id, own.sent_at)),
+            Entry::QueuedSent(result) => Some((result.id, result.sent_at)),
+            Entry::QueuedRefused(result) => Some((result.id, Timestamp(0))),
+            Entry::Whole(_) | Entry::Unknown(_) => None,
+        }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_base::StoredKeys;
 use iris_client_keys::Keys;
-use iris_e2ee::{Malformed, Reader};
+use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
 use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Timestamp};
 
@@ -14,8 +14,8 @@ use super::lost_message::{LossCause, LostMessage};
 use super::{Journal, stored};
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
-    ClientEvent, Content, ContentError, Draft, Failure, MessageName, MessageNumber, NewMessage, Outcome,
-    StoreOperation, show,
+    ClientEvent, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Outcome, StoreOperation,
+    show,
 };
 
 const LOST: &str = "j/lost/";
@@ -57,17 +57,19 @@ impl LostMessage {
     }
 
     fn store(&self, outputs: &mut TurnOutputs) {
-        stored::put(outputs, stored::numbered(LOST, self.number.0), |writer| {
-            stored::write_target(writer.u64(self.number.0), &self.to);
-            writer.bytes(&self.id.to_bytes()).u64(self.sent_at.0).name(self.durability.name().as_bytes());
-            writer.u8(self.cause as u8).u8(self.body.is_some().into());
-            if let Some(body) = &self.body {
-                stored::write_body(writer, body);
-            }
-        });
+        stored::put(outputs, stored::numbered(LOST, self.number.0), |writer| self.write(writer));
     }
 
-    fn read(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+    pub(super) fn write(&self, writer: &mut Writer) {
+        stored::write_target(writer.u64(self.number.0), &self.to);
+        writer.bytes(&self.id.to_bytes()).u64(self.sent_at.0).name(self.durability.name().as_bytes());
+        writer.u8(self.cause as u8).u8(self.body.is_some().into());
+        if let Some(body) = &self.body {
+            stored::write_body(writer, body);
+        }
+    }
+
+    pub(super) fn read(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
         Ok(Self {
             number: MessageNumber(reader.u64()?),
             to: stored::read_target(reader)?,
@@ -165,9 +167,14 @@ impl Work<'_> {
             self.journal.lost.sought.push((name, number));
             lost.cause = LossCause::TooOld;
         }
-        if cause != LossCause::Refused && self.send_deletion_anew(&lost) {
-            return;
+        if cause == LossCause::Refused || !self.send_deletion_anew(&lost) {
+            self.keep_lost(lost);
         }
+    }
+
+    /// Stores a lost message, and has it reported.
+    pub(super) fn keep_lost(&mut self, lost: LostMessage) {
+        let number = lost.number;
         if self.journal.lost.all.len() >= JOURNAL_MESSAGES_MAX
             && let Some((&oldest, _)) = self.journal.lost.all.first_key_value()
         {
@@ -203,7 +210,7 @@ impl Work<'_> {
     /// `false` for other messages, and if the outbox is full.
     fn send_deletion_anew(&mut self, lost: &LostMessage) -> bool {
         let Some(body) = lost.body.clone().filter(Draft::is_deletion) else { return false }; // It is no deletion.
-        self.outbox.accept(NewMessage::new(lost.to.clone(), body), None, self.outputs).is_ok()
+        self.send_follow_up(lost.to.clone(), body, Some(lost.clone()))
     }
 
     /// Tells the application of a lost message, once that is stored.

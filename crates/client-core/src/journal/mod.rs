@@ -4,6 +4,7 @@
 //! - `cursor.rs`, `signs.rs`: the signs of a restore that the server's check of the cursor does not show.
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
+//! - `follow_ups.rs`: the deletions that the client sends by itself.
 //! - `erasure.rs`, `deleted.rs`: deleted and expired messages are forgotten, and the names of deleted ones are kept.
 //! - `clock.rs`: the stored lead of the server's clock, which delays that.
 //! - `keys.rs`: the readers of encrypted messages, and the members whom a restore has brought back.
@@ -17,6 +18,7 @@ mod cursor;
 mod deleted;
 mod departures;
 mod erasure;
+mod follow_ups;
 mod keys;
 mod losses;
 mod lost_message;
@@ -40,6 +42,7 @@ pub(crate) use self::clock::{restore_clock, store_clock};
 pub(crate) use self::cursor::LastMessage;
 use self::deleted::Deleted;
 use self::departures::{Departures, Movement};
+use self::follow_ups::FollowUps;
 use self::losses::LostMessages;
 pub use self::lost_message::{LossCause, LostMessage};
 use self::messages::{Content, Messages};
@@ -59,6 +62,7 @@ pub(crate) struct Journal {
     messages: Messages,
     departures: Departures,
     lost: LostMessages,
+    follow_ups: FollowUps,
     pub(crate) deleted: Deleted,
     repairs: Repairs,
     signs: Signs,
@@ -90,6 +94,7 @@ impl Journal {
             messages: Messages::restore(&mut stored),
             departures: Departures::restore(&mut stored),
             lost: LostMessages::restore(&mut stored),
+            follow_ups: FollowUps::restore(&mut stored),
             deleted: Deleted::restore(&mut stored),
             repairs: Repairs::restore(&mut stored),
             signs: Signs::restore(&mut stored),
@@ -130,6 +135,7 @@ impl Work<'_> {
         if self.journal.is_off {
             return;
         }
+        self.end_follow_up(unsent.number);
         self.check_place(conversation, seq, id);
         let after_entry = self.journal.signs.entry_before(sent_at, self.inbox.cursor());
         let readers = self.journal.messages.readers.number_of(&unsent.to, self.protection(unsent));

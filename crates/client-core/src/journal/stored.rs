@@ -7,6 +7,7 @@
 //!                · for each user: name 1+n · identity 1+n · id of the invitation key 1+n
 //! j/departure/N  number 8 · group 16 · user 1+n · author 1+n · place · is brought back 1 · is invited 1
 //! j/lost/N       number 8 · target · id 16 · sent at 8 · durability 1+n · cause 1 · has a body 1 · body
+//! j/follow-up/N  number 8 · stands for a lost deletion 1 · that one, as in j/lost/
 //! j/deleted/M    id 16 · conversation 16 · author 1+n
 //! j/repair/T     target · anchors before 8 · is announced 1
 //! j/lead         milliseconds 8 · seen at 8 · lasted 8

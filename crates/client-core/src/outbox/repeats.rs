@@ -4,7 +4,8 @@
 use iris_types::Target;
 
 use super::{Outbox, State};
-use crate::{MessageNumber, UnsentMessage};
+use crate::turn_outputs::TurnOutputs;
+use crate::{Failure, MessageNumber, Outcome, StoreOperation, UnsentMessage};
 
 impl Outbox {
     /// Sends nothing to `to` until [`Self::release`].
@@ -25,6 +26,18 @@ impl Outbox {
         if let Some(pending) = self.sends.get_mut(&number) {
             pending.is_repeat = true;
         }
+    }
+
+    /// Removes a failed message that the journal has sent under a new number, and keeps its result from the application.
+    pub(crate) fn withdraw(
+        &mut self,
+        number: MessageNumber,
+        failure: Failure,
+        outputs: &mut TurnOutputs,
+    ) -> Option<UnsentMessage> {
+        let (unsent, _) = self.store_result(number, Outcome::Failed(failure), outputs)?;
+        outputs.store(StoreOperation::DropSettled(number));
+        Some(unsent)
     }
 
     /// Returns `true` if the next message to be sent is older than the one with this number.

@@ -380,3 +380,22 @@ fn member_who_comes_back_does_not_keep_the_former_timer() {
     world.calm();
     assert_eq!(world.devices[BOB].core.timer(id), None);
 }
+
+#[test]
+fn lost_deletion_that_a_new_identity_may_not_send_is_reported() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let target = write(&mut world, ALICE, &to("bob"), "secret");
+    let backup = world.server.clone();
+    send(&mut world, ALICE, &to("bob"), Draft::deletion(target).unwrap());
+    world.carry_out(ALICE, EncryptionQuery::ResetIdentity);
+    world.calm();
+    let outcomes = world.devices[ALICE].outcomes();
+    world.restore_server(backup);
+    world.calm();
+    assert_eq!(world.devices[ALICE].outcomes(), outcomes, "the application has sent nothing more");
+    world.restart(ALICE);
+    world.calm();
+    let [ClientEvent::Lost(lost)] = &world.devices[ALICE].core.losses()[..] else { panic!("no single loss") };
+    assert_eq!(lost.number, outcomes[1].0);
+    assert_eq!(world.devices[ALICE].outcomes(), outcomes);
+}

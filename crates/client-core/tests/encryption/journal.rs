@@ -488,3 +488,32 @@ fn member_who_is_added_again_after_a_restore_trusts_those_added_meanwhile() {
     assert_eq!(read(&world, DAVE, group).last().unwrap(), "hello");
     assert_quiet(&world);
 }
+
+#[test]
+fn user_who_had_left_before_the_removal_and_is_back_in_a_group_without_keys_causes_no_question() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    world.turn_off(BOB);
+    let title = GroupTitle::new("Tea").unwrap();
+    let description = GroupDescription::new("").unwrap();
+    let new = NewGroup { title, description, policy: Policy::ADMINS_ADD, members: vec![user("bob")] };
+    let ClientEvent::GroupCreated { group, .. } = world.ask(ALICE, Query::CreateGroup(new)) else { panic!() };
+    world.turn_off(ALICE);
+    world.calm();
+    let backup = world.server.clone();
+    change(&mut world, laptop, group, GroupChange::Leave);
+    world.turn_off(laptop);
+    // Bob's tablet has neither the departure in its inbox, nor the keys to read the key log.
+    world.server.drop_last_entry(&user("bob"));
+    let tablet = add(&mut world, "bob", "tablet");
+    change(&mut world, tablet, group, GroupChange::Remove(user("alice")));
+    world.restore_server(backup);
+    world.restart(BOB);
+    world.calm();
+    world.approve(BOB, tablet);
+    say(&mut world, tablet, &group.into(), "alone");
+    world.calm();
+    assert_eq!(waits(&world, tablet), []);
+    assert_eq!(read(&world, BOB, group), ["alone"]);
+    assert_eq!(brought_back(&world, tablet), ["alice"]);
+}

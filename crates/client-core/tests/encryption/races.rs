@@ -4,11 +4,11 @@ use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionQuery, NewGroup,
 use iris_protocol::Versions;
 use iris_types::request::{Answer, Request};
 use iris_types::{
-    ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, InboxItem, MessageId, Policy,
-    QueuedOutcome, QueuedResult, Target,
+    ConversationId, ErrorCode, GroupChange, GroupDescription, GroupTitle, InboxItem, KeyEventNumber,
+    MessageId, Policy, QueuedOutcome, QueuedResult, Target,
 };
 
-use super::account::add;
+use super::account::{add, device};
 use super::chat::*;
 use super::groups::admitted;
 use crate::world::{World, text, user};
@@ -231,4 +231,24 @@ fn message_that_a_restored_database_encrypts_again_in_a_new_key_epoch_raises_no_
     say(&mut world, BOB, &to("alice"), "four");
     assert_eq!(read(&world, BOB, direct()), ["one", "two", "three", "four"]);
     assert_quiet(&world);
+}
+
+#[test]
+fn device_that_is_removed_while_the_first_key_event_is_made_gets_no_message() {
+    let mut world = world_of(&["alice", "bob"]);
+    approved(&mut world, BOB, "laptop");
+    world.calm();
+    let prekeys = |world: &World| world.server.keys[&user("bob")].prekeys[&device("laptop")].one_time.len();
+    let before = prekeys(&world);
+    world.send(ALICE, NewMessage::new(to("bob"), text("not for the laptop")));
+    world.run_until(|world| prekeys(world) < before);
+    // Bob's phone finds no key log in which it could announce the removal.
+    world.while_suspended(ALICE, |world| {
+        world.carry_out(BOB, EncryptionQuery::RemoveDevice { device: device("laptop"), is_lost: true });
+        world.drain();
+    });
+    world.calm();
+    assert_eq!(world.server.key_logs[&direct()].kinds()[..2], [CREATED, REKEYED]);
+    assert!(world.server.sends.iter().all(|send| send.body.key_event() == Some(KeyEventNumber(2))));
+    assert_eq!(read(&world, BOB, direct()), ["not for the laptop"]);
 }

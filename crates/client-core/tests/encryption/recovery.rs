@@ -214,3 +214,15 @@ fn device_does_not_follow_into_an_identity_that_has_copied_its_credential() {
     assert_eq!(list(&world, "alice").entries(), forged.entries());
     assert!(secrets(&world, 0).includes(&old_secrets));
 }
+
+#[test]
+fn configured_key_gives_a_device_the_secrets_only_once_it_is_listed() {
+    let mut world = World::new(Versions::ALL);
+    world.add_encrypted("bot", "first", with_key(1));
+    world.calm();
+    let second = world.add_encrypted("bot", "second", with_key(1));
+    world.run_until(|world| listed(world, "bot").len() == 2);
+    assert_eq!(stored(&world, second, "u/backup"), None);
+    world.calm();
+    assert_in_order(&world, &[0, second]);
+}

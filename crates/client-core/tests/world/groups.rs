@@ -44,6 +44,11 @@ impl Server {
         self.history[&group].iter().all(|entry| entry.body != removal)
     }
 
+    fn has_left(&self, group: ConversationId, user: &UserId) -> bool {
+        let is_leaving = |body| matches!(Change::from_body(body), Ok(Change::Left(_)));
+        self.history[&group].iter().any(|entry| entry.from == *user && is_leaving(&entry.body))
+    }
+
     /// Returns the users whose inboxes get a message of a group, the author first.
     pub(super) fn group_owners(
         &self,
@@ -110,6 +115,9 @@ impl Server {
         let (told, also) = match change {
             GroupChange::Invite(who) if role_of(&who).is_some() => return Answer::Done,
             GroupChange::Add(who) if role_of(&who).is_some() => return Answer::Done,
+            GroupChange::Remove(who) if role_of(&who).is_none() && self.has_left(group, &who) => {
+                return Answer::Done;
+            }
             GroupChange::Remove(who) if role_of(&who).is_none() => {
                 return self.refused(ErrorCode::UnknownMember);
             }

@@ -245,6 +245,7 @@ impl Conversation {
             let (renews, hash) = (own.renews, KeyEventHash(own.hash));
             let epoch = pending.confirm(place, hash).map_err(|_| Failure::Invalid)?;
             self.own_re_key_applied(w, renews);
+            self.watch_entered_users(w, &signed.admissions);
             return Ok(Some(epoch));
         }
         let key = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?.key.member().key;

@@ -88,6 +88,8 @@ impl Conversation {
                     // After the server has lost key events, the device knows only a part of the root keys.
                     let is_whole = self.admissions.is_some()
                         && self.trusted.as_ref().is_none_or(|it| it.last == KeyEventNumber::ZERO);
+                    // Without a valid key it cannot read the key log, and so has not noticed such a loss.
+                    let is_whole = is_whole && w.users.own().is_some();
                     if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root, named) {
                         if source == (Source::Inbox { has_read_log: false }) {
                             return Ok(Decryption::Withheld);

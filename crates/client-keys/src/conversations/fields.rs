@@ -114,6 +114,7 @@ fn collect<T: Field, C: Default + Extend<T>>(reader: &mut Reader<'_>) -> Result<
 }
 
 fields! {
+    BTreeSet<MessageId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<MessageId, _>(r);
     VecDeque<(Seq, ([u8; 8], MessageId))>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<(_, _), _>(r);
     VecDeque<(KeyEventNumber, [u8; 8])>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<(_, _), _>(r);
     BTreeSet<UserId>: |v, w| v.iter().fold(w.count(v.len()), put), |r| collect::<UserId, _>(r);

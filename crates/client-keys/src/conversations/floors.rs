@@ -117,7 +117,7 @@ impl Conversation {
             let result = self.replay(w, &mut replay);
             self.reading.replay = replay;
             result?;
-            self.end_replay(w.me);
+            self.end_replay(w);
         }
         self.reading.replay.is_wanted = false;
         Ok(())
@@ -150,7 +150,7 @@ impl Conversation {
     }
 
     /// Takes the floors of the replay, if that has passed through the key events that this device has followed.
-    fn end_replay(&mut self, me: &UserId) {
+    fn end_replay(&mut self, w: &Work<'_>) {
         let floors = std::mem::take(&mut self.reading.replay).walk.floors;
         if (floors.from.0, floors.trail) != (self.floors.from.0, self.floors.trail) {
             self.reading.replay.has_failed = true;
@@ -162,7 +162,7 @@ impl Conversation {
             ..floors
         });
         self.unsaved.admissions = true;
-        self.note_ended_identities(me);
+        self.note_ended_identities(w);
     }
 
     /// Returns the last message that a change does not reach. `user` has signed it with `identity`, after the key event `named`.

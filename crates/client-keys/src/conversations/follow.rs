@@ -38,6 +38,12 @@ fn fingerprint(event: &KeyEvent) -> [u8; 32] {
     bytes
 }
 
+/// Returns `true` if a page lacks the key epoch behind `before` at which the device has chosen to begin.
+fn has_lost_beginning(page: &KeyLogPage, before: KeyEventNumber) -> bool {
+    let is_replaced = |event: &KeyEvent| Some(event.number) == before.next() && !begins_epoch(event);
+    before > KeyEventNumber::ZERO && (page.last <= before || page.events.iter().any(is_replaced))
+}
+
 impl Conversation {
     /// Has the key log read to its end, by a request that is sent from now on.
     pub(super) fn read_key_log(&mut self) {
@@ -115,6 +121,9 @@ impl Conversation {
         match followed {
             None if !self.find_beginning(w, &page) => return,
             Some(known) if known.1 != [0; 32] && !is_continued && !begins_with(known) => {
+                return self.begin_again(w);
+            }
+            Some((before, hash)) if hash == [0; 32] && !is_continued && has_lost_beginning(&page, before) => {
                 return self.begin_again(w);
             }
             _ => {}

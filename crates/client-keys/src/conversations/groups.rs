@@ -269,11 +269,18 @@ impl Keys {
     }
 
     /// Notes a query that changes a group. Returns `true` if its request has to wait for a key event.
-    pub fn change_asked(&mut self, number: QueryNumber, group: ConversationId, change: &GroupChange) -> bool {
+    pub fn change_asked(
+        &mut self,
+        number: QueryNumber,
+        group: ConversationId,
+        change: &GroupChange,
+        me: &UserId,
+    ) -> bool {
         let keys = &mut self.conversations;
         let query = match change {
             GroupChange::Invite(user) | GroupChange::Add(user) => GroupQuery::Held(user.clone()),
-            GroupChange::Remove(user) => GroupQuery::Remove(user.clone()),
+            // Removing oneself is leaving.
+            GroupChange::Remove(user) if user != me => GroupQuery::Remove(user.clone()),
             GroupChange::SetPolicy(policy) => {
                 GroupQuery::Policy { is_open: policy.allows(Policy::OPEN_HISTORY) }
             }

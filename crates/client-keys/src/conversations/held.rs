@@ -95,6 +95,8 @@ pub struct HeldPage {
 pub struct Sought {
     pub number: MessageNumber,
     pub id: MessageId,
+    /// `true` if the device has drawn the id, so that no other message can have it.
+    pub has_own_id: bool,
     /// The body before its encryption.
     pub body: Body,
 }

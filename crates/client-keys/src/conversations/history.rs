@@ -11,7 +11,6 @@ use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted};
 use super::halt::{Halt, Step};
 use super::held::{HeldPage, Patience, Sought};
-use super::marks::follows_loss;
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
 use super::take_back::has_statement;
@@ -48,6 +47,14 @@ impl Conversation {
                     }
                     if self.waiting.has(entry.seq) {
                         self.waiting.retry(held.patience.since);
+                    } else if self.waiting.interrupted.contains(&entry.id)
+                        && let Some(message) = self.as_inbox_message(w, entry, &held.patience)?
+                    {
+                        self.end_interruption(entry.id);
+                        w.cx.report_decrypted(InboxMessage {
+                            body: inherit(body.clone(), &delivered),
+                            ..message
+                        });
                     }
                     entry.body = body;
                 }
@@ -58,7 +65,9 @@ impl Conversation {
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }
             // A timeline can still have the text, and cannot find out any more which device has signed it.
-            if entry.body.kind() == BodyKind::NO_KEY && follows_loss(w, &entry.from, entry.sent_at) {
+            if entry.body.kind() == BodyKind::NO_KEY
+                && self.follows_loss(w, &entry.from, entry.seq, entry.sent_at)
+            {
                 entry.body = no_key_after_loss();
             }
             entry.body = inherit(entry.body.clone(), &delivered);
@@ -109,20 +118,28 @@ impl Conversation {
             }
             return Ok(());
         }
+        if let Some(message) = self.as_inbox_message(w, entry, patience)? {
+            entry.body = self.wait_for_keys(w, message, result);
+        }
+        Ok(())
+    }
+
+    /// Returns an entry as the inbox would bring it. `None` if the group's title cannot be read.
+    fn as_inbox_message(
+        &mut self,
+        w: &mut Work<'_>,
+        entry: &HistoryEntry,
+        patience: &Patience,
+    ) -> Step<Option<InboxMessage>> {
         let with = match (&self.target, &self.title) {
             (Target::User(user), _) => ConversationTitle::User(user.clone()),
             (Target::Group(_), Some(title)) => ConversationTitle::Group(title.clone()),
-            (Target::Group(_), None) if self.is_refused || w.cx.now >= patience.until => return Ok(()),
+            (Target::Group(_), None) if self.is_refused || w.cx.now >= patience.until => return Ok(None),
             // The title is read with the roster.
             (Target::Group(_), None) => return self.roster(w).and(Err(Halt::Server)),
         };
         let HistoryEntry { seq, id, from, sent_at, body } = entry.clone();
-        entry.body = self.wait_for_keys(
-            w,
-            InboxMessage { conversation: self.id, seq, id, from, with, origin: None, sent_at, body },
-            result,
-        );
-        Ok(())
+        Ok(Some(InboxMessage { conversation: self.id, seq, id, from, with, origin: None, sent_at, body }))
     }
 
     /// Looks for an own entry with the id and the content of `sought`. Gives it the unencrypted body, which the query compares.
@@ -138,8 +155,10 @@ impl Conversation {
         else {
             return Ok(()); // The page does not have the id.
         };
-        let is_same = ciphertext
-            .is_some_and(|it| it.kind() == entry.body.kind() && it.bytes() == entry.body.bytes())
+        // After a restore the server can have an earlier ciphertext, which a device without a key backup cannot decrypt.
+        let is_same = sought.has_own_id
+            || ciphertext
+                .is_some_and(|it| it.kind() == entry.body.kind() && it.bytes() == entry.body.bytes())
             || match encrypted(entry)
                 .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
                 .transpose()?

@@ -7,7 +7,7 @@
 
 use iris_types::{ConversationId, KeyEventNumber, Target, UserId};
 
-use super::state::Conversation;
+use super::state::{Conversation, Work};
 use crate::{Keys, Turn};
 
 impl Conversation {
@@ -19,6 +19,22 @@ impl Conversation {
             self.read_key_log();
         }
         self.check.is_reading
+    }
+
+    /// Has the key events read again that an earlier connection has brought, and that still wait for further reads. A restored
+    /// server would answer those from another key log. Returns `false` if there are none.
+    fn forget_unapplied(&mut self, w: &mut Work<'_>) -> bool {
+        if self.reading.events.is_empty() {
+            return false;
+        }
+        let id = self.id;
+        w.cx.requests.cancel_if(|tag| tag.is_for_unapplied(id));
+        self.reading.events.clear();
+        self.reading.ranges.clear();
+        self.reading.heads.clear();
+        self.reading.search = None;
+        self.read_key_log();
+        true
     }
 }
 
@@ -37,6 +53,9 @@ impl Keys {
         let (keys, mut w) = self.work(turn);
         for conversation in keys.all.values_mut() {
             conversation.check.has_answer = false;
+            if conversation.forget_unapplied(&mut w) {
+                keys.due.insert(conversation.id);
+            }
             let is_unsafe = conversation.record.witnessed < conversation.last();
             // A key event would leave before the first sync, whose answer shows a restore.
             let may_put = conversation.own_event.is_some() || conversation.has_to_write(&w);

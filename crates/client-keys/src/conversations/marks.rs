@@ -10,7 +10,7 @@ use iris_e2ee::{
     Admissions, CollectTree, Decrypted, DeviceList, IdentityHash, Member, MlsGroup, RootKey, Withdrawal,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, Timestamp, UserId};
+use iris_types::{Body, Seq, Timestamp, UserId};
 
 use super::apply::lists_of;
 use super::encrypted::{Encrypted, Source};
@@ -77,6 +77,16 @@ impl Conversation {
         Ok(!was_admitted || is_planted(Bug::RetiredDeviceMarked))
     }
 
+    /// Returns `true` if a device that its author has lost can have written a message, as far as that shows without its key.
+    pub(super) fn follows_loss(&self, w: &Work<'_>, user: &UserId, seq: Seq, sent_at: Timestamp) -> bool {
+        // Key events that the server has lost may have admitted an identity earlier.
+        let is_later = |list: &&DeviceList| {
+            self.trusted.is_none() && self.floors.is_before(seq, user, identity_of(list.identity()))
+        };
+        let mut lists = lists_of(w.users, user).into_iter().filter(|list| !is_later(list));
+        lists.any(|list| has_lost_by(w, list, sent_at))
+    }
+
     /// Returns the users who have a leaf in `group` that the current admissions show as withdrawn.
     pub(super) fn users_with_withdrawn_leaves(&self, w: &Work<'_>, group: &MlsGroup) -> BTreeSet<UserId> {
         let is_withdrawn = |leaf: &&Member| {
@@ -89,13 +99,14 @@ impl Conversation {
 /// Returns the body that the device has kept of a message whose root key a restore has lost. Only that key would show which
 /// device has signed it. So it is marked if a device of its author was lost by then.
 pub(super) fn mark_kept(w: &Work<'_>, message: &Encrypted<'_>, body: Body) -> Body {
-    if follows_loss(w, message.from, message.sent_at) { marked_as_doubtful(body) } else { body }
+    let is_doubtful =
+        lists_of(w.users, message.from).iter().any(|list| has_lost_by(w, list, message.sent_at));
+    if is_doubtful { marked_as_doubtful(body) } else { body }
 }
 
-/// Returns `true` if a device that `user` has lost can have written a message at this time.
-pub(super) fn follows_loss(w: &Work<'_>, user: &UserId, sent_at: Timestamp) -> bool {
-    let mut losses = lists_of(w.users, user).into_iter().filter_map(DeviceList::first_loss);
-    losses.any(|since| since <= sent_at || w.users.is_strict())
+/// Returns `true` if a list has a device that counts as lost at this time.
+fn has_lost_by(w: &Work<'_>, list: &DeviceList, time: Timestamp) -> bool {
+    list.first_loss().is_some_and(|since| since <= time || w.users.is_strict())
 }
 
 /// Returns the identity as whose device the admissions have `device`. `None` if they lack it, or show it as withdrawn.

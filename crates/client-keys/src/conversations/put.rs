@@ -7,7 +7,6 @@ use iris_types::keys::{KeyEventKind, KeyRequest, PutKeyEvent, PutKeyEventPart};
 use iris_types::limits::{KEY_EVENT_NOTIFIED_MAX, KEY_EVENT_PART_BYTES, KEY_EVENTS_WITHOUT_PAUSE};
 use iris_types::{Refusal, UserId};
 
-use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::state::writing::{OwnKeyEvent, Progress};
 use super::state::{Conversation, Work};
@@ -16,14 +15,23 @@ use super::tag::Asked;
 impl Conversation {
     /// Stores a key event, which [`Self::send_own_event`] then sends.
     pub(super) fn put(&mut self, w: &mut Work<'_>, own: OwnKeyEvent) -> Halt {
-        if let Some(pending) = &own.pending {
-            let fields = encode(|writer| {
-                put(put(put(writer.u8(own.kind.0), &own.renews), &own.bytes), pending);
-            });
+        (self.own_event, self.planning.ready, self.unsaved.record) = (Some(own), None, true);
+        self.store_own_event(w);
+        Halt::Server
+    }
+
+    fn store_own_event(&self, w: &mut Work<'_>) {
+        if let Some(fields) = self.own_event.as_ref().and_then(OwnKeyEvent::to_stored) {
             w.cx.put(self.name("own"), fields);
         }
-        (self.own_event, self.planning.ready, self.unsaved.record) = (Some(own), None, true);
-        Halt::Server
+    }
+
+    /// Keeps a key event from before a restore only in case the key log has it. If the server has lost it, its recipients may
+    /// have used up the prekeys that it names, and could not open it a second time.
+    pub(super) fn outdate_own_event(&mut self, w: &mut Work<'_>) {
+        self.planning.prekeys.clear();
+        self.own_event.iter_mut().for_each(|own| own.is_outdated = true);
+        self.store_own_event(w);
     }
 
     pub(super) fn drop_own_event(&mut self, w: &mut Work<'_>) {
@@ -37,6 +45,13 @@ impl Conversation {
 
     /// Sends the parts, and then the key event. Halts as long as there is one.
     pub(super) fn send_own_event(&mut self, w: &mut Work<'_>) -> Step {
+        if self
+            .own_event
+            .as_ref()
+            .is_some_and(|own| own.is_outdated && !matches!(own.progress, Progress::Sent))
+        {
+            self.drop_own_event(w);
+        }
         let (target, after) = (self.target.clone(), self.last());
         // Users whose devices have asked for a Welcome get a notice of a re-key.
         let askers = self

@@ -45,6 +45,7 @@ impl Conversation {
                     .prekeys
                     .retain(|(_, is_for_welcome), prekey| prekey.is_none() || !is_for_welcome);
                 (self.planning.since, self.planning.create_at) = (None, None);
+                self.planning.entered.clear();
                 self.own_changes_applied();
             }
             (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
@@ -137,8 +138,10 @@ impl Conversation {
             let trusted = self.trusted.as_ref().filter(|_| matches!(self.target, Target::Group(_)));
             let is_trusted =
                 |user: &&UserId| trusted.is_none_or(|it| it.admissions.users.contains_key(*user));
-            let users =
-                roster.users.keys().filter(is_trusted).map(|user| (user.clone(), Admission::default()));
+            let is_brought_back =
+                |user: &&UserId| self.is_back_by_a_restore(user) && self.readers.has_unlogged_removal(user);
+            let users = roster.users.keys().filter(|user| is_trusted(user) && !is_brought_back(user));
+            let users = users.map(|user| (user.clone(), Admission::default()));
             Admissions { history_from: None, users: users.collect_tree() }
         });
         next.users.retain(|user, admission| {
@@ -186,6 +189,9 @@ impl Conversation {
                 admission.list.map_or(w.users.lists().contains_key(user), |it| knows(w.users, user, it));
             let is_outdated = admission.since.is_some() && self.is_key_outdated(w, user, *admission);
             let is_agreed = self.agreement.as_ref().is_some_and(|it| it.user == *user);
+            if let Some(entered_at) = self.planning.entered.get(user) {
+                is_read &= w.users.read_since(user, *entered_at, &mut w.cx);
+            }
             if is_new
                 || enters
                 || is_outdated
@@ -397,6 +403,20 @@ impl Conversation {
             Err(_) => return Err(Halt::Refused(ErrorCode::GroupFull.into())),
         }
         Err(w.next_turn())
+    }
+
+    /// Has the device lists read once more of the users whom this device has made members by `next`.
+    ///
+    /// Users announce a removed device only where the key log admits them. One who has removed a device since this device read
+    /// their list has found no admission here, and so tells nobody.
+    pub(super) fn watch_entered_users(&mut self, w: &mut Work<'_>, next: &Admissions) {
+        let now = w.users.moment();
+        for (user, terms) in next.users.iter().filter(|(user, _)| *user != w.me) {
+            let before = self.admissions.as_ref().and_then(|before| before.users.get(user));
+            if terms.since.is_some() && terms.list.is_some() && before.is_none_or(|it| it.since.is_none()) {
+                self.planning.entered.insert(user.clone(), now);
+            }
+        }
     }
 
     /// Records that a `CREATED` or `REKEYED` of this device is in the key log.

@@ -106,7 +106,7 @@ impl Conversation {
         if self.group.is_none() && named >= self.record.epoch {
             self.change().welcome_needed_in = self.record.epoch;
         }
-        let has_waited = self.waiting.interrupted.remove(&message.id);
+        let has_waited = self.end_interruption(message.id);
         let body = match result {
             Some(Decryption::Final(body, _)) => {
                 if has_waited {

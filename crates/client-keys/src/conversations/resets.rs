@@ -56,13 +56,16 @@ impl Conversation {
         }
     }
 
-    /// Records the identities whose ends the floors show. Those from before all that `me` may read need no line.
-    pub(super) fn note_ended_identities(&mut self, me: &UserId) {
+    /// Records the identities whose ends the floors show. Those from before all that this user may read need no line.
+    pub(super) fn note_ended_identities(&mut self, w: &Work<'_>) {
+        let me = w.me;
         let since = self.admissions.as_ref().and_then(|admissions| admissions.users.get(me)?.since);
         let ends = self.floors.of.ends().filter(|(user, .., number)| *user == me || since < Some(*number));
         let ends = ends.map(|(user, identity, after, _)| (user.clone(), identity, after));
         for (user, identity, after) in Vec::from_iter(ends) {
-            self.identity_ended(&user, identity.unwrap_or(NO_IDENTITY), after);
+            // An identity that no key event has named is the user's first.
+            let first = || w.users.former_lists(&user).first().map(|list| ListMark::of(list).identity);
+            self.identity_ended(&user, identity.or_else(first).unwrap_or(NO_IDENTITY), after);
         }
         self.resets.unstored.is_due = true;
     }

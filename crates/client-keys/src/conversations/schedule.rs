@@ -253,9 +253,11 @@ impl Conversation {
                 // All key backups may have lost the root key of the current key epoch.
                 record.must_re_key = true;
                 // The next read shows if the key log has lost anything.
-                if self.record.followed.is_some() {
+                self.check.is_reading |= w.users.hold_root_keys(self.id);
+                if self.record.followed.is_some() || self.check.is_reading || self.own_event.is_some() {
                     self.read_key_log();
                 }
+                self.outdate_own_event(w);
                 // The announcement goes through all conversations, a few at a time.
                 return false;
             }

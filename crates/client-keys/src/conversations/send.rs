@@ -156,7 +156,7 @@ impl Keys {
         let gap_at = self.conversations.gap_at;
         let encrypted = self.with_conversation(&unsent.to, turn, |conversation, w| {
             let after = conversation.record.followed_after;
-            conversation.encrypt(w, id, &unsent.body, gap_at).map(|body| Ciphertext { id, body, after })
+            conversation.encrypt(w, id, &unsent.body, gap_at).map(|body| Ciphertext::new(id, body, after))
         });
         match encrypted {
             Ok(ciphertext) => {
@@ -237,7 +237,7 @@ impl Keys {
                 let refused = self.conversations.ciphertexts.get(number).cloned();
                 self.set_ciphertext(
                     *number,
-                    refused.map(|it| Ciphertext { after: Seq(u64::MAX), ..it }),
+                    refused.map(|it| Ciphertext { after: Seq(u64::MAX), has_conflict: true, ..it }),
                     turn.outputs,
                 );
                 Some(Remedy::LookUp)
@@ -265,13 +265,19 @@ impl Keys {
         outputs: &mut Outputs,
     ) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None, outputs);
+        // The notice for other bytes went to whoever made them, and this device may know an earlier reach only.
+        let has_conflict = ciphertext.as_ref().is_some_and(|it| it.has_conflict);
+        let named_by_own = ciphertext.as_ref().and_then(|it| it.body.key_event());
         ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         let keys = &mut self.conversations;
         let conversation = unsent.to.conversation(me);
         let named = ciphertext.as_ref().and_then(|it| it.body.key_event());
         if matches!(outcome, Outcome::Sent { .. })
-            && let Some(reach) =
-                keys.all.get(&conversation).and_then(|it| it.boxes.notice(unsent.number, &unsent.to, named))
+            && !has_conflict
+            && let Some(reach) = keys
+                .all
+                .get(&conversation)
+                .and_then(|it| it.boxes.notice(unsent.number, &unsent.to, named, named_by_own))
         {
             outputs.event(reach);
         }

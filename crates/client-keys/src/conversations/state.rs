@@ -293,6 +293,7 @@ pub(super) struct Unsaved {
     pub(super) admissions: bool,
     pub(super) resets: bool,
     pub(super) group: bool,
+    pub(super) interrupted: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
     /// Names of values that are to be deleted.
     pub(super) obsolete: Vec<String>,
@@ -389,7 +390,10 @@ impl Conversation {
 
     /// Returns `true` if this device has to bring the MLS group up to date.
     pub(super) fn has_to_write(&self, w: &Work<'_>) -> bool {
-        let has_duty = self.has_own_change() || self.planning.is_regular || self.owes_re_key(w);
+        let has_duty = self.has_own_change()
+            || self.planning.is_regular
+            || !self.planning.entered.is_empty()
+            || self.owes_re_key(w);
         let is_free = !self.is_refused && !self.writes_plain_text();
         self.has_sends || self.queries.values().any(GroupQuery::needs_re_key) || has_duty && is_free
     }

@@ -10,6 +10,7 @@
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
+//! | `/interrupted` | the ids of the messages that were waiting when a restore was noticed |
 //!
 //! A damaged value is dropped with all that depends on it. The device then gets the keys again like a new one.
 
@@ -49,6 +50,7 @@ impl Conversation {
             admissions: true,
             resets: true,
             group: true,
+            interrupted: !self.waiting.interrupted.is_empty(),
             epochs: BTreeSet::new(),
             obsolete,
         };
@@ -91,6 +93,10 @@ impl Conversation {
         if unsaved.resets {
             store(self.name("resets"), Some(encode(|w| self.resets.put(w))));
         }
+        if unsaved.interrupted {
+            let ids = Some(&self.waiting.interrupted).filter(|ids| !ids.is_empty());
+            store(self.name("interrupted"), ids.map(|ids| encode(|w| ids.put(w))));
+        }
         if unsaved.group {
             store(self.name("group"), self.group.as_ref().map(MlsGroup::to_stored));
         }
@@ -112,6 +118,7 @@ impl Conversation {
             trusted.own_from = take(values, "own from", decode);
         }
         this.resets = take(values, "resets", decode).unwrap_or_default();
+        this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
             return Some(this);
@@ -191,7 +198,7 @@ structs! {
         asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed,
         followed_after, removed, removed_founders
     }
-    Ciphertext { id, body, after }
+    Ciphertext { id, body, after; has_conflict: false }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied; own_from: None }
     KnownRoots { trusted_up_to, hashes, headers }

@@ -41,6 +41,11 @@ impl requests::Tag {
         if let Self::Conversations(Tag::Conversation(id, _)) = self { Some(*id) } else { None }
     }
 
+    /// Returns `true` for a read that a key event of this conversation can wait for.
+    pub(super) fn is_for_unapplied(&self, conversation: ConversationId) -> bool {
+        matches!(self, Self::Conversations(Tag::Conversation(id, Asked::Range(..) | Asked::Head(_))) if *id == conversation)
+    }
+
     pub(super) fn is_put_into(&self, conversation: ConversationId) -> bool {
         matches!(self, Self::Conversations(Tag::Conversation(id, Asked::Put(_))) if *id == conversation)
     }

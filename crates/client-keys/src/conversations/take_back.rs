@@ -78,7 +78,7 @@ impl Keys {
         let Some(own) = self.users.own() else { return false }; // The refusal stands.
         let statement = own.key.take_back(unsent.to.conversation(turn.me), target);
         let body = Body::new(BodyKind::ENCRYPTED, [&NO_KEY_EVENT[..], &statement.encode()].concat().into());
-        let ciphertext = body.ok().map(|body| Ciphertext { id, body, after: Seq::ZERO });
+        let ciphertext = body.ok().map(|body| Ciphertext::new(id, body, Seq::ZERO));
         self.set_ciphertext(unsent.number, ciphertext, turn.outputs);
         true
     }

@@ -8,7 +8,7 @@ use iris_types::limits::{
     ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
     WANTED_ROOT_KEYS_MAX,
 };
-use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Seq, UserId};
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, UserId};
 
 use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted, Source};
@@ -33,6 +33,7 @@ impl Conversation {
         message: InboxMessage,
         result: Option<&Decryption>,
     ) -> Body {
+        self.end_interruption(message.id);
         if !self.waiting.has(message.seq) {
             // The repetitions begin again, so that each message has all of them.
             (self.change().repeats, self.waiting.repeat_at) = (0, None);
@@ -64,10 +65,25 @@ impl Conversation {
         // The server may have lost the requests, or their answers.
         let record = self.change();
         (record.asked_roots, record.repeats) = Default::default();
-        self.waiting.interrupted = self.waiting.messages.values().map(|(it, _)| it.id).collect_tree();
+        if self.waiting.is_empty() {
+            return;
+        }
+        let interrupted = &mut self.waiting.interrupted;
+        interrupted.extend(self.waiting.messages.values().map(|(it, _)| it.id));
+        while interrupted.len() > UNDECRYPTED_MAX {
+            interrupted.pop_first();
+        }
+        self.unsaved.interrupted = true;
         while let Some((&seq, _)) = self.waiting.messages.first_key_value() {
             self.stop_waiting(w, seq);
         }
+    }
+
+    /// Records that a message has come again. Returns `true` if a restore has interrupted its wait.
+    pub(super) fn end_interruption(&mut self, id: MessageId) -> bool {
+        let was_interrupted = self.waiting.interrupted.remove(&id);
+        self.unsaved.interrupted |= was_interrupted;
+        was_interrupted
     }
 
     /// Goes on with the pass over the waiting messages, and plans the next request for their keys.

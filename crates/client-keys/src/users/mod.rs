@@ -234,8 +234,7 @@ impl Users {
         // The server has forgotten the devices that signed in after its backup. Their sessions have not ended.
         self.keys.state.seen_sessions.clear();
         self.keys.store_state(cx);
-        // Their numbers can belong to other key events now. Boxes have those that are still needed.
-        self.forget_root_keys(cx);
+        self.hold_all_root_keys(cx);
         self.changes.push_back(Change::ServerRestored);
         self.check_again();
     }

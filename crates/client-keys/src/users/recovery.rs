@@ -38,7 +38,11 @@ impl Users {
         if self.has_entry() && !had_entry {
             self.check_again();
         }
-        self.take_recovery_copies(key, view, cx);
+        // Only the removal of a listed device causes a new secret, so the secrets wait for the entry. The key of a query cannot
+        // wait, because a crash loses it.
+        if self.has_entry() || self.config.recovery_key.as_ref() != Some(key) {
+            self.take_recovery_copies(key, view, cx);
+        }
         self.learn_recovery_x_wing_key(key.x_wing_key(), cx);
         if self.keys.device.is_none() {
             self.make_key(cx);

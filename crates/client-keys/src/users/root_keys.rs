@@ -269,6 +269,15 @@ impl Users {
         }
     }
 
+    /// Drops what a restored server has said about its records, and stops all uploads. The numbers of the waiting root keys
+    /// can belong to other key events now, which each conversation finds out from its key log.
+    pub(super) fn hold_all_root_keys(&mut self, cx: &mut Context<'_>) {
+        cx.requests.cancel(Tag::PutRootKeys);
+        let waiting = std::mem::take(&mut self.root_keys).waiting;
+        self.root_keys.held = waiting.keys().map(|(conversation, _)| *conversation).collect_tree();
+        self.root_keys.waiting = waiting;
+    }
+
     /// Drops all root keys and records.
     pub(super) fn forget_root_keys(&mut self, cx: &mut Context<'_>) {
         cx.requests.cancel(Tag::PutRootKeys);

@@ -84,7 +84,7 @@ fn read_forward(value: Bytes, kinds: &Kinds) -> Result<Forward, Malformed> {
                 Some(other) => Target::User(other),
                 None => Target::Group(reader.conversation()?),
             };
-            Forward::ReceiptMarkers { user, target, marks: read_marks(&mut reader)? }
+            Forward::ReceiptMarkers { user, target, marks: read_marks(&mut reader)?, identity: None }
         }
         4 => Forward::Block { user: reader.user()?, version: 0, other: reader.user()?, on: reader.flag()? },
         _ => return Err(reader.malformed()),

@@ -152,6 +152,13 @@ fn second_identity_gets_a_floor_although_no_key_event_has_named_the_first() {
 }
 
 #[test]
+fn identity_has_written_only_after_its_beginning() {
+    let log = Log::after_fresh_start(None);
+    let precedes = |seq, identity| log.floors.precedes(Seq(seq), &user("bob"), [identity; 16]);
+    assert_eq!([precedes(30, 1), precedes(30, 2), precedes(31, 2)], [false, true, false]);
+}
+
+#[test]
 fn identity_has_written_only_before_its_end() {
     let log = Log::after_fresh_start(None);
     let ends = [1, 2, 9].map(|identity| log.floors.end_of(&user("bob"), [identity; 16]));

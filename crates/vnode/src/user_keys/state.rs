@@ -2,7 +2,8 @@
 //!
 //! Layout of the row: position of the current identity's first entry; last position; number of devices, each: name,
 //! generation 2, number of the first one-time prekey that is left, next number, signed prekey (0 if there is none,
-//! otherwise 1 and 8 bytes of its hash). Tagged field 1: date of the last identity reset.
+//! otherwise 1 and 8 bytes of its hash). Tagged field 1: date of the last identity reset, and the first 16 bytes of the new
+//! identity's hash.
 
 use std::ops::Range;
 
@@ -15,7 +16,7 @@ use crate::codec::{Malformed, Reader, put_date, put_name, put_tagged, put_varint
 use crate::events::Event;
 use crate::token_bucket::{Rate, TokenBucket};
 
-const RESET_AT_TAG: u64 = 1;
+const RESET_TAG: u64 = 1;
 
 /// Rate at which a user may store keys. A token is a KiB.
 pub(super) const WRITES: Rate = Rate { per_minute: KEY_WRITES_KIB_PER_MINUTE, burst: KEY_WRITES_BURST_KIB };
@@ -27,8 +28,8 @@ pub struct UserKeys {
     pub(super) identity: u32,
     /// Position of the last entry of the device list, 0 if there is none.
     pub(super) last: u32,
-    /// Time at which the current identity has replaced another one. 0 if it has not, or if an earlier format has stored that.
-    pub(crate) reset_at: Timestamp,
+    /// `None` if the current identity has replaced no other, or if an earlier format has stored that.
+    pub(crate) reset: Option<Reset>,
     /// Devices that have stored prekeys, in the order in which they began. One that was removed but not revoked may log in
     /// again and repeat a request, so it keeps its counter.
     pub(super) devices: Vec<DevicePrekeys>,
@@ -36,6 +37,14 @@ pub struct UserKeys {
     pub last_change: ChunkNumber,
     /// Rate limit of the user's writes. Not stored.
     pub(super) writes: TokenBucket,
+}
+
+/// The beginning of an identity that has replaced another one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Reset {
+    pub(crate) at: Timestamp,
+    /// The first bytes of the identity hash, as admissions have them.
+    pub(crate) identity: [u8; 16],
 }
 
 /// Counters of the prekeys of one device.
@@ -71,10 +80,14 @@ impl UserKeys {
 
     /// Adapts the counters of a user who comes from a cell of generation `old` to this cell's generation `new`, and returns
     /// the event that stores them. Prekeys that were used up there by a restore stay used up.
+    ///
+    /// In a cell that has ever been restored all count as used up. Its backup can have had the user on the way, and the user then
+    /// arrives a second time, with prekeys that were given out after the first.
     pub fn move_to_generation(&mut self, user: &UserId, (old, new): (u16, u16), chunk: ChunkNumber) -> Event {
         for prekeys in &mut self.devices {
             // Generations only grow, and no cell gets so far that the number before 0 could be its own.
-            prekeys.generation = if prekeys.generation == old { new } else { new.wrapping_sub(1) };
+            let is_valid = prekeys.generation == old && new == 0;
+            prekeys.generation = if is_valid { new } else { new.wrapping_sub(1) };
         }
         self.last_change = chunk;
         self.event(user)
@@ -109,10 +122,11 @@ impl UserKeys {
             bytes.put_u8(prekeys.signed.is_some().into());
             bytes.extend(prekeys.signed.iter().flatten());
         }
-        if self.reset_at != Timestamp(0) {
+        if let Some(reset) = self.reset {
             let mut field = Vec::new();
-            put_date(&mut field, self.reset_at);
-            put_tagged(&mut bytes, RESET_AT_TAG, &field);
+            put_date(&mut field, reset.at);
+            field.put_slice(&reset.identity);
+            put_tagged(&mut bytes, RESET_TAG, &field);
         }
         Bytes::from(bytes)
     }
@@ -139,14 +153,14 @@ impl UserKeys {
             return Err(reader.malformed());
         }
         let mut tagged = reader.tagged();
-        let mut reset_at = Timestamp(0);
-        if let Some(mut field) = tagged.take(RESET_AT_TAG)? {
-            reset_at = field.date()?;
+        let mut reset = None;
+        if let Some(mut field) = tagged.take(RESET_TAG)? {
+            reset = Some(Reset { at: field.date()?, identity: field.array()? });
             field.end()?;
         }
         tagged.end()?;
         devices.shrink_to_fit();
-        Ok(Self { identity, last, reset_at, devices, ..Self::default() })
+        Ok(Self { identity, last, reset, devices, ..Self::default() })
     }
 
     /// Returns the approximate memory that the state takes, in bytes.
@@ -163,7 +177,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prekeys_stay_valid_or_used_up_in_a_cell_of_another_generation() {
+    fn a_reset_is_stored_behind_the_fields_of_earlier_formats() {
+        let reset = Reset { at: Timestamp(0x0102), identity: [7; 16] };
+        let before = UserKeys { identity: 4, last: 5, ..UserKeys::default() };
+        let bytes = UserKeys { reset: Some(reset), ..before.clone() }.encode();
+        assert_eq!(before.encode(), [4, 5, 0][..]);
+        assert!(bytes.starts_with(&[4, 5, 0, 1]) && bytes.ends_with(&[7; 16]));
+        assert_eq!(UserKeys::decode(bytes).unwrap().reset, Some(reset));
+        assert_eq!(UserKeys::decode(before.encode()).unwrap().reset, None);
+    }
+
+    #[test]
+    fn prekeys_stay_valid_only_in_a_cell_that_was_never_restored() {
         let device = DeviceId::new("d").unwrap();
         let prekeys =
             |generation| DevicePrekeys { device: device.clone(), generation, one_time: 2..5, signed: None };
@@ -172,7 +197,7 @@ mod tests {
                 UserKeys { devices: vec![prekeys(3), prekeys(2), prekeys(0)], ..UserKeys::default() };
             keys.move_to_generation(&UserId::new("a").unwrap(), (3, new), ChunkNumber::default());
             let is_valid = keys.devices.iter().map(|prekeys| prekeys.generation == new);
-            assert!(is_valid.eq([true, false, false]), "in generation {new}");
+            assert!(is_valid.eq([new == 0, false, false]), "in generation {new}");
         }
     }
 }

@@ -184,11 +184,13 @@ pub(crate) fn forwards() -> Vec<Forward> {
             user: user("a"),
             target: Target::User(user("b")),
             marks: ReceiptMarkers { delivered: Seq(9), read: Seq(8) },
+            identity: None,
         },
         Forward::ReceiptMarkers {
             user: user("a"),
             target: Target::Group(GROUP),
             marks: ReceiptMarkers::default(),
+            identity: None,
         },
         Forward::Block { version: 0, user: user("a"), other: user("b"), on: true },
     ];

@@ -141,3 +141,14 @@ fn first_key_event_after_an_upgrade_shows_a_new_identity() {
         assert_eq!(chat.remove(7), None);
     }
 }
+
+#[test]
+fn receipts_of_a_new_identity_count_once_the_key_log_admits_it() {
+    let mut chat = Chat::new();
+    let is_early = |chat: &Chat| floors::admits_other_identity(&chat.conversation, &user("b"), [2; 16]);
+    assert!(!is_early(&chat), "a chat in plain text");
+    chat.sign("a", 1, 1);
+    assert!(is_early(&chat));
+    chat.sign("a", 2, 2);
+    assert!(!is_early(&chat));
+}

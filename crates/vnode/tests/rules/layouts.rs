@@ -128,7 +128,10 @@ fn encoded_rows_decode_to_the_same_values() {
     assert!(Devices { list: stored.list[..1].to_vec(), ..stored }.with_cursors(cursors).is_err());
     assert_eq!(RevokedDevices::decode(revoked().encode()), Ok(revoked()));
     assert_eq!(RevokedDevices::decode(RevokedDevices::default().encode()), Ok(RevokedDevices::default()));
-    for forward in forwards() {
+    let marks = iris_types::ReceiptMarkers::default();
+    let after_reset =
+        Forward::ReceiptMarkers { user: user("a"), target: GROUP.into(), marks, identity: Some([7; 16]) };
+    for forward in forwards().into_iter().chain([after_reset]) {
         assert_eq!(Forward::decode(forward.encode()), Ok(forward));
     }
     let work = [

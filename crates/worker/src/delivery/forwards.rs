@@ -158,12 +158,12 @@ pub(crate) fn act_on_forward(
         Forward::Group { message, recipients } => {
             append_group_entries(vnodes, cx, destination, message, recipients, from, chunk)
         }
-        Forward::ReceiptMarkers { user, target, marks } => {
+        Forward::ReceiptMarkers { user, target, marks, identity } => {
             takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
             let Some(slot) = conversation_of(vnodes, cx, &user, &target) else {
                 return cx.defect(NOT_LOADED);
             };
-            apply_receipt(vnodes, cx, slot, &user, marks, chunk);
+            apply_receipt(vnodes, cx, slot, &user, identity, marks, chunk);
             Vec::new()
         }
         Forward::Send { .. } | Forward::PassedOn(_) | Forward::ConversationHome { .. } => {

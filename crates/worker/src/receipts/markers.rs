@@ -7,7 +7,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{InboxItem, Offset, Receipt, ReceiptMarkers, Seq, Target, Timestamp, UserId, VnodeId};
 use iris_vnode::page::{Row, number_of, take_dense};
 use iris_vnode::receipts::{DeliveredUpTo, ReceiptAudience, ReceiptUpdate};
-use iris_vnode::{ChunkNumber, Forward, receipts, rows};
+use iris_vnode::{ChunkNumber, Forward, floors, receipts, rows};
 
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
@@ -221,14 +221,16 @@ fn send_mark(
     chunk: ChunkNumber,
 ) {
     let destination = cx.config.vnodes.of_target(user, &target);
+    let state = vnodes.user_index.get(user).and_then(|slot| vnodes.users.get(*slot)?.state.as_ref());
+    let identity = state.and_then(iris_vnode::UserState::later_identity);
     let slot = conversation_of(vnodes, cx, user, &target).filter(|slot| vnodes.is_conversation_loaded(*slot));
     match slot {
         Some(slot) if is_direct(vnodes, cx, source, destination) => {
-            apply_receipt(vnodes, cx, slot, user, marks, chunk);
+            apply_receipt(vnodes, cx, slot, user, identity, marks, chunk);
         }
         _ if is_planted(Bug::ReceiptMarkerDropped) => {}
         _ => {
-            let forward = Forward::ReceiptMarkers { user: user.clone(), target, marks };
+            let forward = Forward::ReceiptMarkers { user: user.clone(), target, marks, identity };
             queue_forward(vnodes, cx, source, destination, forward, chunk);
         }
     }
@@ -258,12 +260,13 @@ fn marks_with_room(
 
 /// Advances the receipt markers of the member `user` in a loaded conversation to `marks`, and commits the change. In a
 /// direct conversation, sends a receipt to the other member; in a group, schedules receipts for the authors. Does
-/// nothing if the markers are not newer.
+/// nothing if the markers are not newer, or are from an `identity` that the conversation has yet to admit.
 pub(crate) fn apply_receipt(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: ConversationRef,
     user: &UserId,
+    identity: Option<[u8; 16]>,
     marks: ReceiptMarkers,
     chunk: ChunkNumber,
 ) {
@@ -272,7 +275,7 @@ pub(crate) fn apply_receipt(
         .get(slot)
         .is_some_and(|state| state.remote_home.is_some() || state.is_unknown_group())
     {
-        return pass_on_markers(vnodes, cx, slot, user, marks, chunk);
+        return pass_on_markers(vnodes, cx, slot, user, identity, marks, chunk);
     }
     let at = cx.clocks.now;
     let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
@@ -282,6 +285,9 @@ pub(crate) fn apply_receipt(
     let Some((vnode, conversation, loaded)) = loaded else {
         return cx.defect("a receipt marker for a conversation that is not loaded");
     };
+    if identity.is_some_and(|identity| floors::admits_other_identity(loaded, user, identity)) {
+        return; // They would cover the messages that the former identity has missed.
+    }
     // The markers are not new, or the user is not a member.
     let Some(ReceiptUpdate { event, audience }) = receipts::merge_markers(loaded, user, marks, chunk) else {
         return;

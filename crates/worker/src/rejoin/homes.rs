@@ -1,7 +1,7 @@
 //! Brings the restored cell up to date about the homes of users. It stops serving those who have left since the backup, and
 //! fetches those who have come from their former homes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use iris_server_limits::{HOME_KEPT_MS, REJOIN_USERS_MAX};
 use iris_store::StoreError;
@@ -31,12 +31,12 @@ struct News {
     holders: Vec<Home>,
 }
 
-/// Returns the users whose newest rows are in other cells or come from there, and those who have come here.
+/// Returns the users whose newest rows are in other cells or come from there.
 pub(super) fn correct(
     corrections: &mut Corrections<'_>,
     others: &mut Others<'_>,
     report: &mut Report,
-) -> Result<(MovedUsers, BTreeSet<UserId>), RejoinError> {
+) -> Result<MovedUsers, RejoinError> {
     let own = corrections.cell.cells.own();
     let mut news = BTreeMap::new();
     let mut awaited = Vec::new();
@@ -57,7 +57,6 @@ pub(super) fn correct(
         record_departure(corrections, &user, left.home)?;
         moved.by_cell.entry(left.home.cell).or_default().push(user);
     }
-    let arrived = news.keys().cloned().collect();
     fetch(corrections, others, news, &mut moved, report)?;
     for (user, to) in awaited {
         let row = corrections.home(&user)?;
@@ -67,7 +66,7 @@ pub(super) fn correct(
             send(corrections, &user, to.cell, MoveStep::Cancel { version: to.version });
         }
     }
-    Ok((moved, arrived))
+    Ok(moved)
 }
 
 /// Adds to `news` what the home row of a user in `cell` has beyond this cell's.

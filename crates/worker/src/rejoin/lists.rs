@@ -1,8 +1,6 @@
 //! Brings the restored cell up to date about the conversations of the others: where they are at home, and what its users
 //! have to read in them. The inbox entries since the backup are lost, so devices learn that from their conversation lists.
 
-use std::collections::BTreeSet;
-
 use iris_store::StoreError;
 use iris_tables::Table;
 use iris_types::planted::{Bug, is_planted};
@@ -17,31 +15,23 @@ use super::outcome::RejoinError;
 use super::question::{FoundRow, Subject};
 use super::restored_cell::RestoredCell;
 
-/// `arrived` are the users who have come since the backup. Their rows may be from an even earlier backup of another cell, so
-/// they also learn of this cell's own conversations.
-pub(super) fn correct(
-    corrections: &mut Corrections<'_>,
-    others: &mut Others<'_>,
-    arrived: &BTreeSet<UserId>,
-) -> Result<(), RejoinError> {
+/// Users who have ever moved also learn of this cell's own conversations. Their rows may be from an even earlier backup of another
+/// cell, and their entries may have been on the way through a former home when the backup was made.
+pub(super) fn correct(corrections: &mut Corrections<'_>, others: &mut Others<'_>) -> Result<(), RejoinError> {
     for &cell in others.cells {
-        learn(corrections, others, cell, |_| true)?;
-    }
-    if arrived.is_empty() {
-        return Ok(());
+        learn(corrections, others, cell)?;
     }
     let RestoredCell { engine, cache, cells, vnodes, .. } = *corrections.cell;
     let mut link = Answerer { engine: engine.clone(), cache: cache.clone(), cells, vnodes };
     let mut itself = Others { cells: &[], vnodes, link: &mut link };
-    learn(corrections, &mut itself, cells.own(), |user| arrived.contains(user))
+    learn(corrections, &mut itself, cells.own())
 }
 
-/// Takes the homes of the conversations of `cell`, and their newest messages for the users who are `wanted`.
+/// Takes the homes of the conversations of `cell`, and their newest messages.
 fn learn(
     corrections: &mut Corrections<'_>,
     others: &mut Others<'_>,
     cell: CellId,
-    wanted: impl Fn(&UserId) -> bool,
 ) -> Result<(), RejoinError> {
     // The row about the last message comes just before the user's state of the conversation.
     let mut newest = None;
@@ -62,7 +52,7 @@ fn learn(
                 let user = UserId::from_bytes(user).map_err(|_| nonsense())?;
                 let state = UserConversation::decode(value).map_err(|_| nonsense())?;
                 let newest = newest.take().ok_or_else(nonsense)?;
-                if wanted(&user) {
+                if cell != corrections.cell.cells.own() || corrections.home(&user)?.home.version > 0 {
                     refresh(corrections, &user, id, newest, &state)?;
                 }
             }

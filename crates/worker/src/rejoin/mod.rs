@@ -66,8 +66,8 @@ impl<'a> Rejoin<'a> {
         let draft = cell.draft(IdGenerator::new(cell.seed))?;
         let mut corrections = Corrections::new(draft, cell);
         let mut report = Report::default();
-        let (moved, arrived) = homes::correct(&mut corrections, &mut others, &mut report)?;
-        lists::correct(&mut corrections, &mut others, &arrived)?;
+        let moved = homes::correct(&mut corrections, &mut others, &mut report)?;
+        lists::correct(&mut corrections, &mut others)?;
         let lost_before = conversations::correct(&mut corrections, &mut others, &moved, &mut report)?;
         let lost_before = lost_before.max(streams::end_of_repeats(&corrections)?);
         Ok(Self { report, corrections, asked, before, lost_before })

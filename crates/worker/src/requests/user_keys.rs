@@ -239,8 +239,11 @@ fn decide(
     };
     let decided = match user_keys::decide(state, request, rows, situation) {
         Ok(mut decision) => {
-            if decision.record.as_ref().is_some_and(KeyWrite::is_reset) && cx.format >= Format::RESET_TIMES {
-                decision.events.extend(user_keys::skip_receipts(state, user, cx.clocks.now, chunk));
+            if let Some(write) = &decision.record
+                && write.is_reset()
+                && cx.format >= Format::RESET_TIMES
+            {
+                decision.events.extend(user_keys::skip_receipts(state, user, write, cx.clocks.now, chunk));
             }
             Ok(decision)
         }
@@ -341,7 +344,7 @@ fn repeat(
     let answer = match user_keys::repeat(state, user, write, rows, chunk) {
         Ok(mut decision) => {
             if write.is_reset() && !decision.events.is_empty() && cx.format >= Format::RESET_TIMES {
-                decision.events.extend(user_keys::skip_receipts(state, user, at, chunk));
+                decision.events.extend(user_keys::skip_receipts(state, user, write, at, chunk));
             }
             commit_decision(vnodes, cx, slot, decision, chunk);
             AdminAnswer::Done

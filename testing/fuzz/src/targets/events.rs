@@ -151,7 +151,12 @@ fn direct_events() -> Option<Vec<Event>> {
     let (source, destination, confirmed) = (VnodeId(5), VnodeId(4), Position(2));
     let forwards = [
         Forward::Entry { version: 0, to: bob.clone(), item: receipt.clone() },
-        Forward::ReceiptMarkers { user: alice.clone(), target: Target::User(bob.clone()), marks },
+        Forward::ReceiptMarkers {
+            user: alice.clone(),
+            target: Target::User(bob.clone()),
+            marks,
+            identity: Some([7; 16]),
+        },
         Forward::Block { version: 0, user: alice.clone(), other: bob, on: true },
     ];
     let parked = forwards.iter().flat_map(|forward| {

@@ -35,8 +35,11 @@ impl World {
             }
             EncryptionEvent::Conversation { state, .. } if is_strict => self.confirm_members(index, state),
             // An agreement holds for the identity that its user has seen, and another one can follow at any time.
-            EncryptionEvent::Failed { failure: EncryptionFailure::SafetyNumberChanged, .. } if matches!(asked, Some(Query::Encryption(EncryptionQuery::Agree { user, .. })) if self.encryption.resets_of(user) > 1) =>
-                {}
+            EncryptionEvent::Failed { failure: EncryptionFailure::SafetyNumberChanged, .. }
+                if asked.is_some_and(|query| self.encryption.may_be_outdated(query)) =>
+            {
+                self.encryption.totals.exceptions.count(Exception::AgreementOutdated);
+            }
             EncryptionEvent::SendWaits {
                 reason: WaitReason::Unconfirmed { .. } | WaitReason::IdentityChanged { .. },
                 ..
@@ -164,9 +167,9 @@ impl Scenario {
         }
     }
 
-    /// Returns the number of a user's identities after the first.
-    fn resets_of(&self, user: &UserId) -> usize {
-        identities(&self.lists(), user).len().saturating_sub(1)
+    /// Returns `true` for an agreement to a user who has started over more than once.
+    fn may_be_outdated(&self, query: &Query) -> bool {
+        matches!(query, Query::Encryption(EncryptionQuery::Agree { user, .. }) if identities(&self.lists(), user).len() > 2)
     }
 
     fn lines_about(

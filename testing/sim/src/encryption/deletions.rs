@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use iris_client_core::{ClientEvent, Content, Reference};
 use iris_types::{BodyKind, MessageId};
 
+use super::exceptions::Exception;
 use super::messages::{Committed, Sighting};
 use super::{Check, Scenario};
 
@@ -72,7 +73,10 @@ impl Scenario {
             let is_hostile =
                 self.messages.text(message.id).is_some_and(|text| self.intruders.contains(&text.device))
                     && self.is_change(message.id);
-            if deleted.contains(&message.id) && !is_hostile && !removed.contains(&(message.seq, message.id)) {
+            let is_kept = deleted.contains(&message.id) && !removed.contains(&(message.seq, message.id));
+            if is_kept && is_hostile {
+                self.totals.exceptions.count(Exception::EditOfDeleted);
+            } else if is_kept {
                 self.problems.add(Check::T1, format!("the server keeps the deleted {message}"));
             }
         }

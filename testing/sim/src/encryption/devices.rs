@@ -36,6 +36,7 @@ impl Scenario {
         core.with_one_time_prekeys(self.choices.prekeys)
             .with_strict(self.choices.is_strict())
             .with_invitation(self.invitation_of(index))
+            .trusting_complete_drafts(self.intruders.contains(&index))
     }
 
     pub(super) fn live_devices(&self) -> Vec<usize> {

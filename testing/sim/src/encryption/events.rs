@@ -75,12 +75,7 @@ impl World {
                 for entry in &entries {
                     let (seq, id, from, body) = (entry.seq, entry.id, &entry.from, &entry.body);
                     self.check_shown(index, &Sighting { conversation, seq, id, from, body });
-                    let device = &mut self.encryption.devices[index];
-                    device.read.insert(id, kind_of(body));
-                    // After a restore, an application reads the history in place of the events that it has waited for.
-                    if self.encryption.is_restored && kind_of(body) != BodyKind::ENCRYPTED {
-                        device.shown.entry(id).and_modify(|kind| *kind = kind_of(body));
-                    }
+                    self.encryption.devices[index].read.insert(id, kind_of(body));
                 }
             }
             ClientEvent::Repeated { entry, .. } => {

@@ -13,7 +13,8 @@ pub(super) enum Exception {
     EpochLeft,
     SecretLost,
     RepeatedLate,
-    ResetCrossed,
+    EditOfDeleted,
+    AgreementOutdated,
     CutListAlarm,
     AdmissionAlarm,
     ChangeBelowFloor,
@@ -51,13 +52,17 @@ impl Exception {
                 "a user lacks a text, because the last device with the secret of its box was lost before it had passed that on",
                 "reference/device-keys.md#after-accidents",
             ),
-            Self::ResetCrossed => (
-                "a message that has not reached a member counts as delivered, because another one has crossed that member's reset",
-                "reference/e2ee.md#floors",
-            ),
             Self::RepeatedLate => (
                 "a lost message comes back behind a newer one, because its device had written before it noticed the restore",
                 "operate/back-up.md#what-devices-repair",
+            ),
+            Self::EditOfDeleted => (
+                "the server keeps an edit of a deleted message, because a changed client has sent it",
+                "reference/content.md",
+            ),
+            Self::AgreementOutdated => (
+                "an agreement fails, because its user has started over once more",
+                "reference/e2ee.md#floors",
             ),
             Self::CutListAlarm => (
                 "an alarm about a device list that a restore has cut, on a device with no other sign of the restore",
@@ -75,7 +80,7 @@ impl Exception {
             }
             Self::TargetGone => ("a change is refused, because its target is gone", "reference/content.md"),
             Self::SentByCopy => (
-                "a message is refused or reported as lost, because a copy of its outbox has sent it",
+                "a message is refused, reported as lost or sent to new readers, because a copy of its outbox has sent it",
                 "reference/device-keys.md#after-accidents",
             ),
             Self::TooOld => (

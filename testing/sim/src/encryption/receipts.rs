@@ -3,11 +3,9 @@
 //! A receipt stands for all messages up to a `seq`. So where a user has started over before a message had reached them, its
 //! author's line about the new keys has to name that message as not delivered.
 
-use iris_types::{Seq, UserId};
+use iris_e2ee::ListMark;
+use iris_types::Seq;
 
-use super::exceptions::Exception;
-use super::messages::Committed;
-use super::secrecy::Lists;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
@@ -40,24 +38,10 @@ impl World {
 }
 
 impl Scenario {
-    /// Returns `true` if a later message was written for the user's former identity after the new one had begun. Its receipt comes
-    /// before the conversation knows of that.
-    fn has_crossed(&self, message: &Committed, user: &UserId, lists: &Lists) -> bool {
-        let mut later = self
-            .messages
-            .signed()
-            .filter(|it| it.conversation == message.conversation && it.seq > message.seq);
-        later.any(|it| {
-            !self.unreached.contains(&(user.clone(), it.id))
-                && lists.floors.get(&it.conversation).is_some_and(|floors| floors.hides_now(it, user))
-        })
-    }
-
     pub(super) fn check_receipts(&mut self) {
         let lists = self.lists();
         let mut problems = Vec::new();
         let mut count = 0;
-        let mut crossed = 0;
         for (user, id) in &self.unreached {
             let Some(message) = self.messages.encrypted().find(|it| it.id == *id) else { continue }; // A restore has lost it.
             let conversation = message.conversation;
@@ -66,8 +50,12 @@ impl Scenario {
                 .epoch_of(conversation, &message.body)
                 .map(|epoch| epoch.marks())
                 .unwrap_or_default();
-            let is_closed = marks.iter().any(|(named, _)| named == user)
-                && lists.floors.get(&conversation).is_some_and(|floors| floors.hides_now(message, user));
+            let Some((_, addressed)) = marks.iter().find(|(named, _)| named == user) else { continue };
+            // An agreement ends the note, also if the user starts over once more.
+            let is_later = |list: Option<ListMark>| list.is_some_and(|it| it.identity != addressed.identity);
+            let is_closed = lists.floors.get(&conversation).is_some_and(|floors| {
+                floors.hides_now(message, user) && !floors.shows(message, user, is_later)
+            });
             let are_members = [user, &message.author].into_iter().all(|member| {
                 self.messages.is_member(conversation, member)
                     && !self.messages.is_member_after(conversation, member, message.seq)
@@ -91,15 +79,12 @@ impl Scenario {
                             .is_some_and(|last| last < message.seq && message.seq <= line.after)
                 });
                 count += 1;
-                if !is_named && self.has_crossed(message, user, &lists) {
-                    crossed += 1;
-                } else if !is_named {
+                if !is_named {
                     problems.push(format!("d{index} is not told that {message} has never reached {user}"));
                 }
             }
         }
         self.totals.undelivered += count;
-        (0..crossed).for_each(|_| self.totals.exceptions.count(Exception::ResetCrossed));
         problems.into_iter().for_each(|text| self.problems.add(Check::I6, text));
     }
 }

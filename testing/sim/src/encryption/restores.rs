@@ -126,6 +126,7 @@ impl World {
             }
             self.begin_generation(records);
         }
+        self.encryption.wire.connections.values_mut().for_each(|connection| connection.is_outdated = true);
         for ((.., record), is_stored) in &mut self.encryption.wire.records {
             *is_stored = backup.records.contains(record);
         }
@@ -298,14 +299,14 @@ impl Scenario {
 
     /// Checks the messages that were sent again although they had been `acknowledged`.
     pub(super) fn check_readers(&mut self, lost: &Lost, acknowledged: &BTreeSet<MessageId>) {
-        // A copy of an outbox does not know that the original has had an acknowledgement.
-        let is_copied = |id: MessageId| self.messages.text(id).is_some_and(|text| text.is_copied);
-        for (first, readers) in
-            lost.iter().filter(|(first, _)| acknowledged.contains(&first.id) && !is_copied(first.id))
-        {
+        for (first, readers) in lost.iter().filter(|(first, _)| acknowledged.contains(&first.id)) {
             for again in self.messages.encrypted().filter(|again| again.id == first.id) {
                 let present = readers_of(self.wire.epoch_of(again.conversation, &again.body));
-                if let Some(reader) = present.difference(readers).next() {
+                let Some(reader) = present.difference(readers).next() else { continue }; // It has no new reader.
+                // A copy of an outbox does not know that the original has had an acknowledgement.
+                if self.messages.text(first.id).is_some_and(|text| text.is_copied) {
+                    self.totals.exceptions.count(Exception::SentByCopy);
+                } else {
                     self.problems
                         .add(Check::G5, format!("{again} is repeated for the new reader {reader:?}"));
                 }

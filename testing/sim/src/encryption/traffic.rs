@@ -86,6 +86,8 @@ impl SentKeyEvent {
 
 #[derive(Default)]
 pub(super) struct Connection {
+    /// `true` if the server has been restored since the connection began. Its last answers can still be on their way.
+    pub(super) is_outdated: bool,
     pub(super) to_server: PartialFrame,
     pub(super) to_device: PartialFrame,
     pub(super) requests: BTreeMap<RequestId, Request>,
@@ -108,6 +110,8 @@ pub(super) struct Wire {
     pub(super) used_keys: BTreeMap<(ConversationId, KeyEventNumber, usize, u32, u32), Vec<Body>>,
     /// Number of key events that restores have lost under each number.
     pub(super) lost_key_events: BTreeMap<(ConversationId, KeyEventNumber), usize>,
+    /// The hashes of those key events.
+    lost_hashes: BTreeSet<[u8; 32]>,
     /// All key events by their hashes, also those that were refused.
     pub(super) key_events: BTreeMap<[u8; 32], SentKeyEvent>,
     /// The hashes in each key log.
@@ -122,10 +126,20 @@ pub(super) struct Wire {
 }
 
 impl Wire {
+    /// Records a key event that an answer shows. If the answer is from before a restore, the server has lost it since.
+    fn note_logged(&mut self, place: (ConversationId, KeyEventNumber), hash: [u8; 32], is_outdated: bool) {
+        if !is_outdated {
+            self.key_logs.insert(place, hash);
+        } else if self.key_logs.get(&place) != Some(&hash) && self.lost_hashes.insert(hash) {
+            *self.lost_key_events.entry(place).or_default() += 1;
+        }
+    }
+
     /// Takes the key logs back to those of a backup.
     pub(super) fn go_back_to(&mut self, key_logs: KeyLogs) {
-        for place in self.key_logs.keys().filter(|place| !key_logs.contains_key(place)) {
+        for (place, hash) in self.key_logs.iter().filter(|(place, _)| !key_logs.contains_key(place)) {
             *self.lost_key_events.entry(*place).or_default() += 1;
+            self.lost_hashes.insert(*hash);
         }
         self.key_logs = key_logs;
         self.restores += 1;
@@ -168,16 +182,23 @@ impl Wire {
         self.key_log(conversation).rfind(|event| event.number <= named && event.begins_epoch())
     }
 
-    pub(super) fn observe_answer(&mut self, user: &UserId, request: &KeyRequest, answer: &Answer) {
+    pub(super) fn observe_answer(
+        &mut self,
+        user: &UserId,
+        request: &KeyRequest,
+        answer: &Answer,
+        is_outdated: bool,
+    ) {
         match (request, answer) {
             (KeyRequest::ReadKeyLog(read), Answer::Keys(KeyAnswer::KeyLog(page))) => {
                 let conversation = read.target.conversation(user);
-                self.key_logs
-                    .extend(page.events.iter().map(|event| ((conversation, event.number), event.hash)));
+                for event in &page.events {
+                    self.note_logged((conversation, event.number), event.hash, is_outdated);
+                }
             }
             (KeyRequest::PutKeyEvent(put), Answer::Done) => {
-                self.key_logs
-                    .insert((put.target.conversation(user), KeyEventNumber(put.after.0 + 1)), put.hash);
+                let place = (put.target.conversation(user), KeyEventNumber(put.after.0 + 1));
+                self.note_logged(place, put.hash, is_outdated);
             }
             (KeyRequest::ReadDeviceList(read), Answer::Keys(KeyAnswer::DeviceList(page))) => {
                 self.device_lists.entry(read.user.clone()).or_default().add(page);

@@ -100,7 +100,8 @@ impl World {
                 _ => None,
             };
             if let (Some(Request::Keys(request)), ServerFrame::Answer(_, answer)) = (&request, &frame) {
-                wire.observe_answer(&self.devices[index].user, request, answer);
+                let is_outdated = wire.connections.get(&link).is_some_and(|it| it.is_outdated);
+                wire.observe_answer(&self.devices[index].user, request, answer, is_outdated);
             }
             let is_changed = self.tamper(index, request.as_ref(), &mut frame);
             if !matches!(frame, ServerFrame::Pong(_)) {

@@ -11,6 +11,7 @@ blocks-left-out = { $count ->
 report-menu = Report
 report-title = Report this message
 report-goes-to = This copy and your comment go to { $names }, as an encrypted message from you. The rest of the chat and any file do not. The author is not told.
+report-goes-to-plain = This copy and your comment go to { $names }, as a message from you that is not end-to-end encrypted. The rest of the chat and any file do not. The author is not told.
 report-nobody = There is no other administrator who could get a report.
 report-comment = Comment, if you like
 report-send = Send the report
@@ -1237,6 +1238,7 @@ past-given = { $person ->
     [me] { $by } has given you the earlier messages.
    *[other] { $by } has given { $name } the earlier messages.
   }
+past-closed-preview = From before your new keys
 past-closed = Your new keys do not open the earlier messages. Ask somebody who has them to give them back: they have a button for that in this chat.
 error-no_earlier_keys = You do not have the messages that this person lacks. Ask somebody who has been in this chat longer.
 error-before_new_keys = This message is from before new keys. Nobody can edit it. To delete it or react, somebody in this chat first has to give the earlier messages back.
@@ -1553,6 +1555,7 @@ blocks-left-out = { $count ->
 report-menu = Report
 report-title = Report this message
 report-goes-to = This copy and your comment go to { $names }, as an encrypted message from you. The rest of the chat and any file do not. The author is not told.
+report-goes-to-plain = This copy and your comment go to { $names }, as a message from you that is not end-to-end encrypted. The rest of the chat and any file do not. The author is not told.
 report-nobody = There is no other administrator who could get a report.
 report-comment = Comment, if you like
 report-send = Send the report
@@ -2779,6 +2782,7 @@ past-given = { $person ->
     [me] { $by } has given you the earlier messages.
    *[other] { $by } has given { $name } the earlier messages.
   }
+past-closed-preview = From before your new keys
 past-closed = Your new keys do not open the earlier messages. Ask somebody who has them to give them back: they have a button for that in this chat.
 error-no_earlier_keys = You do not have the messages that this person lacks. Ask somebody who has been in this chat longer.
 error-before_new_keys = This message is from before new keys. Nobody can edit it. To delete it or react, somebody in this chat first has to give the earlier messages back.

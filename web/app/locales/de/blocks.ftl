@@ -10,6 +10,7 @@ blocks-left-out = { $count ->
 report-menu = Melden
 report-title = Diese Nachricht melden
 report-goes-to = Diese Kopie und dein Kommentar gehen als verschlüsselte Nachricht von dir an { $names }. Der übrige Chat und Dateien gehen nicht mit. Wer die Nachricht geschrieben hat, erfährt nichts davon.
+report-goes-to-plain = Diese Kopie und dein Kommentar gehen als Nachricht von dir an { $names }, ohne Ende-zu-Ende-Verschlüsselung. Der übrige Chat und Dateien gehen nicht mit. Wer die Nachricht geschrieben hat, erfährt nichts davon.
 report-nobody = Niemand sonst verwaltet diesen Server und könnte eine Meldung bekommen.
 report-comment = Kommentar, wenn du magst
 report-send = Meldung senden

@@ -10,6 +10,7 @@ past-given = { $person ->
     [me] { $by } hat die früheren Nachrichten für dich freigegeben.
    *[other] { $by } hat die früheren Nachrichten für { $name } freigegeben.
   }
+past-closed-preview = Aus der Zeit vor deinen neuen Schlüsseln
 past-closed = Deine neuen Schlüssel öffnen die früheren Nachrichten nicht. Bitte jemanden, der sie hat, sie freizugeben: Dafür gibt es in diesem Chat einen Knopf.
 error-no_earlier_keys = Du hast die Nachrichten nicht, die dieser Person fehlen. Frage jemanden, der schon länger in diesem Chat ist.
 error-before_new_keys = Diese Nachricht ist älter als die neuen Schlüssel. Niemand kann sie bearbeiten. Zum Löschen oder Reagieren muss erst jemand in diesem Chat die früheren Nachrichten freigeben.

@@ -10,6 +10,7 @@ blocks-left-out = { $count ->
 report-menu = Report
 report-title = Report this message
 report-goes-to = This copy and your comment go to { $names }, as an encrypted message from you. The rest of the chat and any file do not. The author is not told.
+report-goes-to-plain = This copy and your comment go to { $names }, as a message from you that is not end-to-end encrypted. The rest of the chat and any file do not. The author is not told.
 report-nobody = There is no other administrator who could get a report.
 report-comment = Comment, if you like
 report-send = Send the report

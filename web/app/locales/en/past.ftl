@@ -10,6 +10,7 @@ past-given = { $person ->
     [me] { $by } has given you the earlier messages.
    *[other] { $by } has given { $name } the earlier messages.
   }
+past-closed-preview = From before your new keys
 past-closed = Your new keys do not open the earlier messages. Ask somebody who has them to give them back: they have a button for that in this chat.
 error-no_earlier_keys = You do not have the messages that this person lacks. Ask somebody who has been in this chat longer.
 error-before_new_keys = This message is from before new keys. Nobody can edit it. To delete it or react, somebody in this chat first has to give the earlier messages back.

@@ -28,6 +28,11 @@ export function isClosed(item: Item): boolean {
   return item.type === 'unreadable' && item.unreadable === 'no_key';
 }
 
+/** Returns `true` for an item from before the user's new keys that those do not open. */
+export function isBeforeNewKeys(chat: Chat, item: Item, me: string): boolean {
+  return isClosed(item) && chat.keyChanges.value.some((change) => change.user === me && placeOfChange(change, [item]) > 0);
+}
+
 /**
  * Returns the number of the first items for which one line stands, because the user's new keys do not open them. All older
  * history is then closed, too.

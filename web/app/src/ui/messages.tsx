@@ -131,7 +131,7 @@ export function LostByServer({ app, message }: { app: App; message: LostMessage 
   return (
     <div class="message is-own is-failed opens closes">
       <div class="bubble">
-        {text === undefined ? <span class="bubble-other">{t('message-yours-of', { time: fullTime(sent_at) })}</span> : <PlainText text={text} />}
+        {text ? <PlainText text={text} /> : <span class="bubble-other">{t('message-yours-of', { time: fullTime(sent_at) })}</span>}
         <span class="bubble-meta">
           <time title={fullTime(sent_at)}>{shortTime(sent_at)}</time>
           <Ticks state="failed" />

@@ -22,14 +22,28 @@ function bothNames(user: string): string {
   return displayName(user) === user ? user : `${displayName(user)} (${user})`;
 }
 
+/** Returns `false` if a direct message to one of these users would go in plain text. */
+async function encryptsFor(app: App, users: string[]): Promise<boolean> {
+  if (!app.keys.isOn) return false;
+  const states = await Promise.all(users.map((user) => app.iris.encryption.conversation({ with: user })));
+  return states.every((state) => state.encrypted_from !== null || !state.allows_plain);
+}
+
 export function Report({ app, chat, item, close }: { app: App; chat: Chat; item: MessageItem; close: () => void }): JSX.Element {
   const attempts = useAttempts();
   const [recipients, setRecipients] = useState<string[] | undefined>(undefined);
+  const [isEncrypted, setEncrypted] = useState(true);
   const [problem, setProblem] = useState('');
   const [blocks, setBlocks] = useState(false);
   // The author may edit the message while the dialog is open.
   const [text] = useState(item.file ? `[${item.file.name}] ${item.text}` : item.text);
-  useEffect(() => void app.iris.reportRecipients(item.from).then(setRecipients, (error: unknown) => setProblem(explain(error))), []);
+  const findRecipients = async (): Promise<void> => {
+    const users = await app.iris.reportRecipients(item.from);
+    setEncrypted(await encryptsFor(app, users));
+    setRecipients(users);
+  };
+  useEffect(() => void findRecipients().catch((error: unknown) => setProblem(explain(error))), []);
+  const goesTo = (users: string[]): string => t(isEncrypted ? 'report-goes-to' : 'report-goes-to-plain', { names: users.map(bothNames).join(', ') });
   const origin = [bothNames(item.from), chat.isGroup ? chat.name.value : t('report-direct'), fullTime(item.sent_at)].join('\n');
   const submit = async (comment: string): Promise<void> => {
     // The block can fail and be repeated, while a repeated report would arrive twice.
@@ -48,7 +62,7 @@ export function Report({ app, chat, item, close }: { app: App; chat: Chat; item:
           {text}
         </p>
         <p role="status">
-          {recipients && (recipients.length > 0 ? t('report-goes-to', { names: recipients.map(bothNames).join(', ') }) : t('report-nobody'))}
+          {recipients && (recipients.length > 0 ? goesTo(recipients) : t('report-nobody'))}
         </p>
         {problem !== '' && <Problem text={problem} />}
         <label>

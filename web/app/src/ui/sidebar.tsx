@@ -10,6 +10,7 @@ import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { isLine, lineOf, noticeText, tickOf } from '../model/items.js';
 import { isMessage } from '../model/outbox.js';
+import { isBeforeNewKeys } from '../model/past.js';
 import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { BusyBanner } from './busy.js';
@@ -187,6 +188,7 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   if (isBehind && !isUndecrypted(last) && !('kind' in last && last.kind === 0)) return line(last, previewOf(last));
   if (!item) return isBehind || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
   if (item.type === 'lost') return t('list-unreadable');
+  if (isBeforeNewKeys(chat, item, app.user)) return t('past-closed-preview');
   return isLine(item) || item.type === 'deleted' ? lineOf(item, app.user) : line(item, lineOf(item, app.user));
 }
 

@@ -87,4 +87,10 @@ impl KnownFloors {
     pub(crate) fn rules_out(&self, user: &UserId, identity: Identity, seq: Seq) -> bool {
         self.of.end_of(user, identity).map_or(self.is_complete, |end| end < seq)
     }
+
+    /// Returns `true` if the key log shows that an identity was not yet admitted at a message.
+    pub(crate) fn is_before(&self, seq: Seq, user: &UserId, identity: Identity) -> bool {
+        self.is_complete
+            && (self.of.end_of(user, identity).is_none() || self.of.precedes(seq, user, identity))
+    }
 }

@@ -17,7 +17,8 @@ pub(crate) struct WaitingMessages {
     /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
     pub(crate) pass: Option<(Moment, Seq)>,
     pub(crate) repeat_at: Option<Monotonic>,
-    /// The messages that were waiting when a restore was noticed. The inbox may bring them again, which the application is not told.
+    /// The messages that were waiting when a restore was noticed. The application is told once the inbox or the history
+    /// brings one again with its text.
     pub(crate) interrupted: BTreeSet<MessageId>,
 }
 

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use iris_e2ee::{KeyEventHash, Member, Pending, Prekey, RootKey};
+use iris_e2ee::{KeyEventHash, Member, Pending, Prekey, RootKey, SecretBytes};
 use iris_types::keys::{KeyEvent, KeyEventKind};
 use iris_types::{KeyEventNumber, Monotonic, Refusal, Timestamp, UserId};
 
 use super::resets::Identity;
 use crate::EncryptionFailure;
-use crate::conversations::fields::decode;
+use crate::conversations::fields::{decode, encode, put};
 use crate::users::Moment;
 
 /// The facts that were gathered for the next key event.
@@ -23,6 +23,8 @@ pub(crate) struct Planning {
     pub(crate) earlier_roots: BTreeMap<KeyEventNumber, Option<RootKey>>,
     /// Time at which the device began to prepare. The lists of users who enter the MLS group are read after it.
     pub(crate) since: Option<Moment>,
+    /// The users whom a key event of this device has made members, each with the time after which their list is read once more.
+    pub(crate) entered: BTreeMap<UserId, Moment>,
     /// `true` if a regular re-key is due.
     pub(crate) is_regular: bool,
     /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
@@ -93,6 +95,8 @@ pub(crate) struct OwnKeyEvent {
     pub(crate) pending: Option<Pending>,
     /// `true` if the key event replaces this device's keys in the MLS group.
     pub(crate) renews: bool,
+    /// `true` if the server was restored after the key event was made.
+    pub(crate) is_outdated: bool,
     pub(crate) progress: Progress,
 }
 
@@ -111,12 +115,33 @@ pub(crate) enum Progress {
 impl OwnKeyEvent {
     pub(crate) fn new(kind: KeyEventKind, bytes: Bytes, notify: Vec<UserId>) -> Self {
         let hash = KeyEventHash::of(&bytes).0;
-        Self { kind, bytes, hash, notify, pending: None, renews: false, progress: Progress::Unsent }
+        Self {
+            kind,
+            bytes,
+            hash,
+            notify,
+            pending: None,
+            renews: false,
+            is_outdated: false,
+            progress: Progress::Unsent,
+        }
     }
 
     pub(crate) fn from_stored(stored: &[u8]) -> Option<Self> {
-        let ((([kind], renews), bytes), pending) = decode(stored)?;
-        Some(Self { pending: Some(pending), renews, ..Self::new(KeyEventKind(kind), bytes, Vec::new()) })
+        // Version 0.3 has stored no flag at the end.
+        let (fields, is_outdated) = decode(stored).or_else(|| Some((decode(stored)?, false)))?;
+        let ((([kind], renews), bytes), pending) = fields;
+        let own = Self::new(KeyEventKind(kind), bytes, Vec::new());
+        Some(Self { pending: Some(pending), renews, is_outdated, ..own })
+    }
+
+    /// Returns `None` for a key event that can be made again.
+    pub(crate) fn to_stored(&self) -> Option<SecretBytes> {
+        let pending = self.pending.as_ref()?;
+        Some(encode(|writer| {
+            let writer = put(put(writer.u8(self.kind.0), &self.renews), &self.bytes);
+            put(put(writer, pending), &self.is_outdated);
+        }))
     }
 
     /// Returns `true` if `event` of the key log is this one.

@@ -215,3 +215,15 @@ fn without_a_key_backup_no_root_key_is_kept() {
     device.store();
     assert_eq!((device.stored_keys(), device.look_up(1, Moment::START), device.records.len()), (0, None, 0));
 }
+
+#[test]
+fn root_key_waits_after_a_restore_until_its_key_log_is_compared() {
+    let mut device = Device::new(true);
+    device.back_up(1);
+    device.with(Users::hold_all_root_keys);
+    device.exchange();
+    assert!(device.records.is_empty());
+    device.users.release_root_keys(CONVERSATION);
+    device.exchange();
+    assert_eq!(Vec::from_iter(device.records.keys()), [&KeyEventNumber(1)]);
+}

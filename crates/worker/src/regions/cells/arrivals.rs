@@ -131,6 +131,7 @@ pub(crate) fn pass_on_markers(
     cx: &mut Context,
     slot: ConversationRef,
     user: &UserId,
+    identity: Option<[u8; 16]>,
     marks: iris_types::ReceiptMarkers,
     chunk: ChunkNumber,
 ) {
@@ -140,7 +141,7 @@ pub(crate) fn pass_on_markers(
     let (vnode, target) = (state.vnode, target_of(&state.participants, state.id, user));
     let home = state.remote_home;
     for cell in cx.config.cells.others().filter(|cell| home.is_none_or(|home| home == *cell)) {
-        let forward = Forward::ReceiptMarkers { user: user.clone(), target: target.clone(), marks };
+        let forward = Forward::ReceiptMarkers { user: user.clone(), target: target.clone(), marks, identity };
         queue_forward(vnodes, cx, vnode, cell.twin(), forward, chunk);
     }
 }

@@ -281,6 +281,9 @@ pub(crate) fn run_stored(input: &[u8]) {
     let _ = Pending::from_stored(&stored).map(|value| same(&value.to_stored()));
     let _ = KeyBackup::from_stored(&stored).map(|value| same(&value.to_stored()));
     let _ = Transcript::from_stored(&stored).map(|value| same(&value.to_stored()));
+    if let Ok(floors) = iris_e2ee::Floors::decode(input) {
+        assert_eq!(iris_e2ee::Floors::decode(&floors.encode()), Ok(floors));
+    }
     let (world, backup) = (&FIXTURE.world, &FIXTURE.backup);
     if let Ok(mut keys) = KeyEpoch::from_stored([stored.as_slice()]) {
         let _ = (keys.decrypt(FIXTURE.sent.incoming(&world.lists)), keys.take_changed_parts());
@@ -295,5 +298,13 @@ pub(crate) fn run_stored(input: &[u8]) {
 }
 
 pub(crate) fn stored_seeds() -> Vec<Vec<u8>> {
-    FIXTURE.stored.iter().map(|value| without_end(value, 8)).chain([vec![b'G'; 52]]).collect()
+    let users = [(user("alice"), iris_e2ee::Admission::default())].into();
+    let floors =
+        iris_e2ee::Floors::begin(FIXTURE.world.last, &iris_e2ee::Admissions { history_from: None, users });
+    FIXTURE
+        .stored
+        .iter()
+        .map(|value| without_end(value, 8))
+        .chain([vec![b'G'; 52], floors.encode()])
+        .collect()
 }

@@ -2,10 +2,11 @@
 
 use bytes::Bytes;
 use iris_client_core::{Content, Draft, EncryptionQuery, Query, Reference};
-use iris_types::{Attributes, GroupChange, RemovedMessage, Target};
+use iris_types::{Attributes, ConversationId, GroupChange, RemovedMessage, Target, UserId};
 
 use super::Switch;
 use crate::canary::CANARY;
+use crate::device::user_name;
 use crate::world::World;
 
 impl World {
@@ -75,14 +76,21 @@ impl World {
         }
     }
 
+    fn any_outsider(&mut self, group: ConversationId) -> Option<UserId> {
+        let users = (0..self.encryption.people.len()).map(user_name);
+        let outsiders = Vec::from_iter(users.filter(|user| !self.encryption.messages.is_member(group, user)));
+        self.random.choice(outsiders)
+    }
+
     /// Reaches for the past with the keys of a new identity: adds somebody to a group, or changes an earlier message. The
     /// intruder knows all that the server knows, and its client refuses nothing.
     fn intrude(&mut self, index: usize) {
         let to = self.any_target(index);
         if let Target::Group(group) = to
-            && self.random.u8(..3) == 0
+            && let Some(outsider) = self.any_outsider(group)
+            && self.random.bool()
         {
-            let change = GroupChange::Add(self.any_honest_user());
+            let change = GroupChange::Add(outsider);
             return self.ask_noted(index, Query::ChangeGroup { group, change });
         }
         let user = &self.devices[index].user;

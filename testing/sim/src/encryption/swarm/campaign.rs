@@ -12,18 +12,18 @@ use super::{Switch, Switches, run};
 use crate::campaign::in_threads;
 use crate::encryption::{Check, Report, Totals};
 
-/// Planted bugs, each with the check that has to detect it.
-pub const BUGS: &[(Bug, Check)] = &[
-    (Bug::StubSkipped, Check::Calm),
-    (Bug::DeletedStubUnexplained, Check::T1),
-    (Bug::LostEditUndone, Check::I3),
-    (Bug::DateOfLossIgnored, Check::I3),
-    (Bug::FloorNotInherited, Check::I1),
-    (Bug::EarlierMessageEdited, Check::I1),
-    (Bug::EarlierMessageRemoved, Check::I1),
-    (Bug::HistoryNotBoxed, Check::I2),
-    (Bug::TakeBackNotTried, Check::I4),
-    (Bug::UndeliveredForgotten, Check::I6),
+/// Planted bugs, each with the check that has to detect it, and the switches without which it cannot act.
+pub const BUGS: &[(Bug, Check, &[Switch])] = &[
+    (Bug::StubSkipped, Check::Calm, &[Switch::Deletions]),
+    (Bug::DeletedStubUnexplained, Check::T1, &[Switch::Deletions]),
+    (Bug::LostEditUndone, Check::I3, &[Switch::Content, Switch::LostDevices]),
+    (Bug::DateOfLossIgnored, Check::I3, &[Switch::DatedLosses]),
+    (Bug::FloorNotInherited, Check::I1, &[Switch::TakeOvers, Switch::OpenHistory]),
+    (Bug::EarlierMessageEdited, Check::I1, &[Switch::TakeOvers]),
+    (Bug::EarlierMessageRemoved, Check::I1, &[Switch::TakeOvers]),
+    (Bug::HistoryNotBoxed, Check::I2, &[Switch::Agreements]),
+    (Bug::TakeBackNotTried, Check::I4, &[Switch::Deletions, Switch::MemberChanges]),
+    (Bug::UndeliveredForgotten, Check::I6, &[Switch::FreshStarts]),
 ];
 
 /// The seeds to run, and the way to run them.
@@ -72,11 +72,12 @@ impl Campaign {
         summary.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the first seed in which `check` detects the planted bug, and the problem.
+    /// Returns the first seed in which `check` detects the planted bug, and the problem. Each seed has the `needed` switches.
     #[must_use]
-    pub fn catch(&self, bug: Bug, check: Check) -> Option<(u64, String)> {
+    pub fn catch(&self, bug: Bug, check: Check, needed: &[Switch]) -> Option<(u64, String)> {
         self.seeds.clone().find_map(|seed| {
-            let mut problems = run(seed, &self.switches_of(seed), Some(bug), 0).problems.into_iter();
+            let switches = needed.iter().fold(self.switches_of(seed), |all, switch| all.with(*switch));
+            let mut problems = run(seed, &switches, Some(bug), 0).problems.into_iter();
             problems.find(|(found, _)| *found == check).map(|(_, text)| (seed, text))
         })
     }

@@ -35,8 +35,8 @@ pub fn replay(campaign: &Campaign, seed: u64, lines_max: usize) -> bool {
 #[must_use]
 pub fn planted(campaign: Campaign, seeds_max: u64) -> bool {
     let campaign = Campaign { seeds: 1..seeds_max + 1, ..campaign };
-    let missed = BUGS.iter().filter(|(bug, check)| {
-        let caught = campaign.catch(*bug, *check);
+    let missed = BUGS.iter().filter(|(bug, check, needed)| {
+        let caught = campaign.catch(*bug, *check, needed);
         match &caught {
             Some((seed, problem)) => println!("{bug:?}: caught by seed {seed}: {check:?}: {problem}"),
             None => println!("{bug:?}: NOT caught within {seeds_max} seeds"),
