@@ -13,12 +13,28 @@ pub(super) struct Ciphertext {
     /// The greatest `seq` that these bytes cannot have. A message with their id there is from a copy of this device, or
     /// from before a restore of its database, and has other bytes.
     pub(super) after: Seq,
-    /// `true` if the server has said that it has other bytes with this id. Not stored, because it would say so again.
-    pub(super) has_conflict: bool,
+    /// Not stored.
+    pub(super) origin: Origin,
+}
+
+/// Where the bytes of a [`Ciphertext`] come from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// The device has made them since it started.
+    Made,
+    Loaded,
+    /// They were loaded, and the server has other bytes with their id. So the database may be a copy.
+    Copied,
 }
 
 impl Ciphertext {
     pub(super) const fn new(id: MessageId, body: Body, after: Seq) -> Self {
-        Self { id, body, after, has_conflict: false }
+        Self { id, body, after, origin: Origin::Made }
+    }
+
+    /// Returns this ciphertext after the server has said that it has other bytes with the id.
+    pub(super) fn in_conflict(self) -> Self {
+        let origin = if self.origin == Origin::Made { Origin::Made } else { Origin::Copied };
+        Self { after: Seq(u64::MAX), origin, ..self }
     }
 }

@@ -8,11 +8,9 @@ use iris_client_base::{Draft, MessageNumber, Outcome, StoreOperation, UnsentMess
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{
-    Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp, UserId,
-};
+use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Target, Timestamp, UserId};
 
-use super::ciphertext::{CIPHERTEXTS, Ciphertext};
+use super::ciphertext::{CIPHERTEXTS, Ciphertext, Origin};
 use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::state::{Conversation, Work};
@@ -235,11 +233,7 @@ impl Keys {
             // content is the same.
             (ErrorCode::IdConflict, Some(_)) => {
                 let refused = self.conversations.ciphertexts.get(number).cloned();
-                self.set_ciphertext(
-                    *number,
-                    refused.map(|it| Ciphertext { after: Seq(u64::MAX), has_conflict: true, ..it }),
-                    turn.outputs,
-                );
+                self.set_ciphertext(*number, refused.map(Ciphertext::in_conflict), turn.outputs);
                 Some(Remedy::LookUp)
             }
             _ => None,
@@ -265,21 +259,22 @@ impl Keys {
         outputs: &mut Outputs,
     ) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None, outputs);
-        // The notice for other bytes went to whoever made them, and this device may know an earlier reach only.
-        let has_conflict = ciphertext.as_ref().is_some_and(|it| it.has_conflict);
+        // The original has had the notice for its own bytes, and a copy knows an earlier reach only.
+        let is_copied = ciphertext.as_ref().is_some_and(|it| it.origin == Origin::Copied);
         let named_by_own = ciphertext.as_ref().and_then(|it| it.body.key_event());
         ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         let keys = &mut self.conversations;
         let conversation = unsent.to.conversation(me);
         let named = ciphertext.as_ref().and_then(|it| it.body.key_event());
-        if matches!(outcome, Outcome::Sent { .. })
-            && !has_conflict
-            && let Some(reach) = keys
-                .all
-                .get(&conversation)
-                .and_then(|it| it.boxes.notice(unsent.number, &unsent.to, named, named_by_own))
+        if let Outcome::Sent { seq, .. } = outcome
+            && !is_copied
+            && let Some(state) = keys.all.get(&conversation)
         {
-            outputs.event(reach);
+            // The server refuses bytes whose key epoch has ended, so the committed ones are then those of a copy.
+            let has_ended = |own: &_| state.record.epoch > *own && state.record.followed_after < seq;
+            let named_by_own = named_by_own.filter(|own| !has_ended(own));
+            let reach = state.boxes.notice(unsent.number, &unsent.to, named, named_by_own);
+            reach.into_iter().for_each(|reach| outputs.event(reach));
         }
         ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
         keys.refused_in_queue.retain(|number| *number != unsent.number);

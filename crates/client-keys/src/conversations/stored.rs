@@ -20,7 +20,7 @@ use bytes::Bytes;
 use iris_e2ee::{KeyEventHash, Malformed, MlsGroup, Reader, SecretBytes, Writer};
 use iris_types::{Attributes, ConversationId, InboxMessage, KeyEventNumber, Target, Timestamp, UserId};
 
-use super::ciphertext::Ciphertext;
+use super::ciphertext::{Ciphertext, Origin};
 use super::fields::{Field, KIND, decode, encode, put};
 use super::known_roots::KnownRoots;
 use super::state::epoch::Epoch;
@@ -198,7 +198,7 @@ structs! {
         asked_roots, repeats, welcome_needed_in, welcome_asked_in, newer_lists, ahead, witnessed, outside, signed,
         followed_after, removed, removed_founders
     }
-    Ciphertext { id, body, after; has_conflict: false }
+    Ciphertext { id, body, after; origin: Origin::Loaded }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied; own_from: None }
     KnownRoots { trusted_up_to, hashes, headers }
