@@ -49,7 +49,7 @@ const VIEWS = {
     await page.waitForSelector('text=Read receipts');
   },
   devices: async (page) => {
-    await page.click('.panel >> text=Devices');
+    await page.locator('.panel').getByRole('button', { name: 'Devices', exact: true }).click();
     await page.waitForSelector('.device');
     await page.click('.device [aria-label^="Revoke"]');
   },

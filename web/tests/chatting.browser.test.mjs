@@ -201,7 +201,7 @@ test('in a group everything works by keyboard alone, and axe finds nothing', { t
 
   // Only an admin is offered the deletion of somebody else's message.
   await pressOn(fritz, 'please', 'Enter');
-  assert.deepEqual(await fritz.locator('.menu-entry').allInnerTexts(), ['Reply', 'Copy text', 'Forward']);
+  assert.deepEqual(await fritz.locator('.menu-entry').allInnerTexts(), ['Reply', 'Copy text', 'Forward', 'Block emil', 'Report']);
   await chooseByKeys(emil, 'seeds', 'Delete for everybody');
   await reach(emil, emil.locator('dialog .button-danger'));
   await emil.keyboard.press('Enter');
