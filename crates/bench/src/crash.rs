@@ -79,6 +79,7 @@ pub fn run(load: &Load, kills: u64) -> Result<()> {
     run.finish_delivery()?;
     run.read_back()?;
     run.repeat_some()?;
+    run.wait_until("the last receipts", |run| run.recorder.have_readers_caught_up())?;
     let report = run.report(load)?;
     report.publish(load.json.as_deref())?;
     shortfall(&report).map_or(Ok(()), |shortfall| bail!(shortfall))

@@ -66,6 +66,8 @@ struct Recorded {
     /// Nonce and time of the last login. The recording of the answer needs them.
     login: (u64, u64),
     synced: bool,
+    /// The greatest offset of an inbox entry that the device has got, or was told to be gone.
+    last_offset: u64,
     reader: Option<Reader>,
 }
 
@@ -187,6 +189,18 @@ impl Recorder {
         self.devices.iter().all(|device| device.reader.as_ref().is_none_or(Reader::is_done))
     }
 
+    /// Returns `true` if every new device has come as far in its inbox as the other devices of its user. A late receipt reaches
+    /// them one after the other, so a recording may end only then.
+    pub fn have_readers_caught_up(&self) -> bool {
+        let mut last: BTreeMap<&UserId, u64> = BTreeMap::new();
+        for device in &self.devices {
+            let offset = last.entry(&device.user).or_default();
+            *offset = device.last_offset.max(*offset);
+        }
+        let mut readers = self.devices.iter().filter(|device| device.reader.is_some());
+        readers.all(|device| last.get(&device.user) == Some(&device.last_offset))
+    }
+
     fn push(&mut self, user: &UserId, device: Device, reader: Option<Reader>) {
         self.devices.push(Recorded {
             user: user.clone(),
@@ -196,12 +210,16 @@ impl Recorder {
             sends: BTreeMap::new(),
             login: (0, 0),
             synced: false,
+            last_offset: 0,
             reader,
         });
     }
 
     fn fact(&mut self, index: usize, fact: Fact) {
-        if let Some((device, incarnation)) = self.devices.get(index).map(|d| (d.device, d.incarnation)) {
+        if let Some(recorded) = self.devices.get_mut(index) {
+            let offset = if let Fact::Gap { last, .. } = fact { Some(last) } else { fact.offset() };
+            recorded.last_offset = recorded.last_offset.max(offset.unwrap_or(0));
+            let (device, incarnation) = (recorded.device, recorded.incarnation);
             self.push_fact(device, incarnation, fact);
         }
     }

@@ -151,7 +151,9 @@ impl RecordedClients {
             let index = self.generator.add(user.clone(), name.clone());
             self.generator.start(index, Restored::default());
         }
-        self.turn_until(|clients| clients.recorder.has_read_all())?;
+        self.turn_until(|clients| {
+            clients.recorder.has_read_all() && clients.recorder.have_readers_caught_up()
+        })?;
         (self.users.len()..self.recorder.devices()).for_each(|index| self.recorder.inbox_complete(index));
         Ok(())
     }
