@@ -26,8 +26,14 @@ export class NewDevices {
 
   /** Notes that these devices are the person's own, and forgets those that have left the list. */
   know(devices: readonly string[]): Promise<void> {
-    const known = this.#app.preferences.value.knownDevices ?? [];
-    return this.#app.prefer({ knownDevices: [...this.#names().filter((device) => known.includes(device)), ...devices] });
+    return this.#app.prefer({ knownDevices: this.#knownWith(devices) });
+  }
+
+  /** Takes the person's word for a device. Its notice goes only once that is stored, because the page may be closed right then. */
+  async confirm(device: string): Promise<void> {
+    const { profile, user, preferences } = this.#app;
+    await this.#app.run(() => profile.prefer(user, { ...preferences.value, knownDevices: this.#knownWith([device]) }));
+    await this.know([device]);
   }
 
   /** Approves the device that shows `code`. */
@@ -44,6 +50,11 @@ export class NewDevices {
     } finally {
       this.#approving.value = [];
     }
+  }
+
+  #knownWith(devices: readonly string[]): string[] {
+    const known = this.#app.preferences.value.knownDevices ?? [];
+    return [...this.#names().filter((device) => known.includes(device)), ...devices];
   }
 
   #approved(): readonly DeviceKeys[] {

@@ -13,7 +13,7 @@ export function NewDeviceNotice({ app }: { app: App }): JSX.Element | null {
   const accept = (): void => {
     // The button that has the focus is about to disappear.
     document.querySelector<HTMLElement>('.chat-row')?.focus();
-    void newDevices.know([device.device]);
+    void newDevices.confirm(device.device);
   };
   const deny = (): void => {
     app.panel.value = 'devices';

@@ -1,6 +1,6 @@
 /** The list of chats. */
 
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
@@ -10,7 +10,7 @@ import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { isLine, lineOf, noticeText, tickOf } from '../model/items.js';
 import { isMessage } from '../model/outbox.js';
-import { isBeforeNewKeys } from '../model/past.js';
+import { isBeforeNewKeys, isClosed } from '../model/past.js';
 import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { BusyBanner } from './busy.js';
@@ -174,6 +174,11 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   const last = chat.last.value;
   const { item, upTo = 0 } = chat.newest.value ?? {};
   const isBehind = last !== undefined && last.seq > upTo && !item?.sending;
+  // Only a query tells why a message is closed, and an open chat is the only one that asks by itself.
+  const awaitsCause = item !== undefined && isClosed(item) && chat.awaitsKeyChanges.value;
+  useEffect(() => {
+    if (awaitsCause) void app.keys.readConversation(chat);
+  }, [chat, awaitsCause]);
   const line = (message: { from: string; seq?: number }, text: string) => chat.folds(message.from) ? t('blocks-folded') : (
     <>
       {message.from === app.user && <Ticks state={tickOf(chat, message)} />}
@@ -189,6 +194,7 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   if (!item) return isBehind || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
   if (item.type === 'lost') return t('list-unreadable');
   if (isBeforeNewKeys(chat, item, app.user)) return t('past-closed-preview');
+  if (awaitsCause) return <span class="skeleton" />;
   return isLine(item) || item.type === 'deleted' ? lineOf(item, app.user) : line(item, lineOf(item, app.user));
 }
 
