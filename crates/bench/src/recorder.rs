@@ -219,7 +219,8 @@ impl Recorder {
         if let Some(recorded) = self.devices.get_mut(index) {
             let offset = if let Fact::Gap { last, .. } = fact { Some(last) } else { fact.offset() };
             recorded.last_offset = recorded.last_offset.max(offset.unwrap_or(0));
-            let (device, incarnation) = (recorded.device, recorded.incarnation);
+            let device = recorded.device;
+            let incarnation = recorded.incarnation;
             self.push_fact(device, incarnation, fact);
         }
     }
