@@ -63,9 +63,10 @@ impl Scenario {
             self.messages.number(message.id).as_ref() == self.contents.targets.get(&number)
         };
         let mut targets = self.messages.encrypted().chain(&self.messages.lost).filter(is_target);
-        // The device may not have noticed yet that a restore has lost the whole key log.
-        let floors = lists.floors.get(conversation).or(self.lost_floors.get(conversation));
-        floors.is_some_and(|floors| targets.any(|it| floors.has_barred(it, author, current)))
+        lists
+            .floors
+            .get(conversation)
+            .is_some_and(|floors| targets.any(|it| floors.has_barred(it, author, current)))
     }
 
     /// Returns `true` if a device has sent by itself a deletion of a message that a user had deleted.

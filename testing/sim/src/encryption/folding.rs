@@ -105,9 +105,6 @@ impl<'a> Folding<'a> {
 
     /// Checks the item that the device shows for the message.
     pub(super) fn judge(&self, item: &Item) -> Verdict {
-        if self.changes.iter().any(|change| self.is_own_attack(change)) {
-            return Ok(());
-        }
         let deletion = self.deletions().map(|deletion| deletion.weight).max();
         match (&item.kind, deletion) {
             (ItemKind::Deleted { .. } | ItemKind::Removed, Some(Weight::Forbidden)) => {
@@ -210,17 +207,6 @@ impl<'a> Folding<'a> {
 
     fn deletions(&self) -> impl Iterator<Item = &Change<'a>> {
         self.changes.iter().filter(|change| matches!(change.content, Content::Deletion { .. }))
-    }
-
-    /// Returns `true` if the device is an intruder's, or a copy of it, and has sent this forbidden change. Its client is a changed
-    /// one, so what it shows itself says nothing about Iris.
-    fn is_own_attack(&self, change: &Change<'_>) -> bool {
-        let World { encryption, devices, .. } = self.world;
-        let writer = encryption.messages.text(change.message.id).map(|text| text.device);
-        change.weight == Weight::Forbidden
-            && writer.is_some_and(|at| {
-                encryption.intruders.contains(&at) && devices[at].name == devices[self.index].name
-            })
     }
 
     fn is_edit_of_removed(&self) -> bool {

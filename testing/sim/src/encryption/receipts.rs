@@ -3,7 +3,6 @@
 //! A receipt stands for all messages up to a `seq`. So where a user has started over before a message had reached them, its
 //! author's line about the new keys has to name that message as not delivered.
 
-use iris_e2ee::ListMark;
 use iris_types::Seq;
 
 use super::{Check, Scenario};
@@ -50,12 +49,8 @@ impl Scenario {
                 .epoch_of(conversation, &message.body)
                 .map(|epoch| epoch.marks())
                 .unwrap_or_default();
-            let Some((_, addressed)) = marks.iter().find(|(named, _)| named == user) else { continue };
-            // An agreement ends the note, also if the user starts over once more.
-            let is_later = |list: Option<ListMark>| list.is_some_and(|it| it.identity != addressed.identity);
-            let is_closed = lists.floors.get(&conversation).is_some_and(|floors| {
-                floors.hides_now(message, user) && !floors.shows(message, user, is_later)
-            });
+            let is_closed = marks.iter().any(|(named, _)| named == user)
+                && lists.floors.get(&conversation).is_some_and(|floors| floors.hides_now(message, user));
             let are_members = [user, &message.author].into_iter().all(|member| {
                 self.messages.is_member(conversation, member)
                     && !self.messages.is_member_after(conversation, member, message.seq)
