@@ -53,9 +53,9 @@ use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
-    ClientEvent, Config, ConversationsQuery, Draft, EncryptionQuery, HandledUpTo, HistoryQuery,
-    MessageNumber, NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber,
-    Recognised, Restored, SendError, StoreOperation, StoreToken,
+    ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
+    NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised,
+    Restored, SendError, StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -452,8 +452,8 @@ impl ClientCore {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };
         self.journal_work().record_sent(&unsent, sent);
+        let content = self.sent_content(&unsent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
-        let content = Draft::of(&unsent.body).and_then(|draft| draft.to_sent_body());
         let to = unsent.to;
         let body = content.or(decrypted).unwrap_or(unsent.body);
         self.conversations.learn(conversation, to.clone());

@@ -8,7 +8,7 @@
 //! Authors can then tell the messages that no receipt really covers. Receipts of the new identity count only once it is admitted.
 //!
 //! ```text
-//! row: count · for each such member: name 1+n · seq · then the floors
+//! row: count · for each such member: name 1+n · seq · seq at the agreement, plus 1, or 0 · then the floors
 //! ```
 
 use bytes::Bytes;
@@ -22,6 +22,15 @@ use crate::codec::{Malformed, Reader, put_name, put_varint};
 use crate::conversation::{Conversation, Members};
 use crate::events::KeyLogEvent;
 use crate::group::Membership;
+
+/// A member who has started over before all messages had reached them.
+struct Unreached {
+    user: UserId,
+    /// The last message that had.
+    delivered: Seq,
+    /// The last message before an agreement. Only a later receipt shows that a device could open what was given back.
+    agreed_after: Option<Seq>,
+}
 
 /// Follows the key event with these bytes that `author` has just appended. Returns the event that stores the floors, if they have
 /// changed.
@@ -45,11 +54,21 @@ pub fn follow(
     floors.follow(&event, &|_, _| false);
     floors.forget_earlier_terms();
     floors.shrink_to(Admissions::USERS_MAX);
-    undelivered.retain(|(user, _)| floors.has_lost(user));
+    undelivered.retain_mut(|note| {
+        let delivered = delivered_to(conversation, &note.user);
+        let is_reached = note.agreed_after.is_some_and(|after| delivered.is_none_or(|seq| seq > after));
+        let agreed_after = note.agreed_after.unwrap_or(conversation.last);
+        note.agreed_after = (!floors.has_lost(&note.user)).then_some(agreed_after);
+        !is_reached
+    });
     for user in admissions.users.keys().filter(|user| floors.has_lost(user) && floors.epoch(user) == number) {
-        let is_new = undelivered.iter().all(|(known, _)| known != user);
+        let is_new = undelivered.iter().all(|note| note.user != *user);
         let delivered = delivered_to(conversation, user).filter(|seq| is_new && *seq < conversation.last);
-        undelivered.extend(delivered.map(|seq| (user.clone(), seq)));
+        undelivered.extend(delivered.map(|delivered| Unreached {
+            user: user.clone(),
+            delivered,
+            agreed_after: None,
+        }));
     }
     undelivered.drain(..undelivered.len().saturating_sub(UNDELIVERED_USERS_MAX));
     let floors = join_row(&undelivered, &floors);
@@ -77,7 +96,8 @@ pub fn admits_other_identity(conversation: &Conversation, user: &UserId, identit
 pub fn undelivered(conversation: &Conversation, reader: &UserId) -> Vec<(UserId, Seq)> {
     let is_told = delivered_to(conversation, reader).is_some() && !is_planted(Bug::UndeliveredForgotten);
     let row = conversation.key_log.as_ref().filter(|_| is_told).and_then(|log| split_row(&log.floors).ok());
-    row.unwrap_or_default().0
+    let notes = row.unwrap_or_default().0.into_iter().filter(|note| note.agreed_after.is_none());
+    notes.map(|note| (note.user, note.delivered)).collect()
 }
 
 /// Returns the last message that has reached a user. `None` if the user is no member.
@@ -92,21 +112,28 @@ fn delivered_to(conversation: &Conversation, user: &UserId) -> Option<Seq> {
     }
 }
 
-fn join_row(undelivered: &[(UserId, Seq)], floors: &Floors) -> Bytes {
+fn join_row(undelivered: &[Unreached], floors: &Floors) -> Bytes {
     let mut row = Vec::new();
     put_varint(&mut row, undelivered.len() as u64);
-    for (user, seq) in undelivered {
-        put_name(&mut row, user.as_bytes());
-        put_varint(&mut row, seq.0);
+    for note in undelivered {
+        put_name(&mut row, note.user.as_bytes());
+        put_varint(&mut row, note.delivered.0);
+        put_varint(&mut row, note.agreed_after.map_or(0, |seq| seq.0.saturating_add(1)));
     }
     row.extend(floors.encode());
     row.into()
 }
 
 /// Returns the members whom messages have not reached, and the bytes of the floors.
-fn split_row(row: &Bytes) -> Result<(Vec<(UserId, Seq)>, Bytes), Malformed> {
+fn split_row(row: &Bytes) -> Result<(Vec<Unreached>, Bytes), Malformed> {
     let mut reader = Reader::new(row.clone(), "floors");
-    let undelivered = (0..reader.varint()?).map(|_| Ok((reader.user()?, Seq(reader.varint()?))));
+    let undelivered = (0..reader.varint()?).map(|_| {
+        Ok(Unreached {
+            user: reader.user()?,
+            delivered: Seq(reader.varint()?),
+            agreed_after: reader.varint()?.checked_sub(1).map(Seq),
+        })
+    });
     Ok((undelivered.collect::<Result<_, _>>()?, reader.rest()))
 }
 

@@ -95,7 +95,7 @@ impl Content {
     #[must_use]
     pub fn to_limited_bytes(&self, limit: Seq) -> Vec<u8> {
         let mut fields = self.fields();
-        fields.push((LIMIT, Some(Value::Number(limit.0))));
+        fields.push((LIMIT, (limit > Seq::ZERO).then_some(Value::Number(limit.0))));
         write_map(fields)
     }
 

@@ -1,6 +1,6 @@
 //! Content in the outbox and in the journal.
 
-use iris_types::{Attributes, Body, BodyKind, Timer, Timestamp};
+use iris_types::{Attributes, Body, BodyKind, Seq, Timer, Timestamp};
 
 use super::cbor::draft_attributes;
 use super::error::ContentError;
@@ -130,9 +130,9 @@ impl Draft {
         Body::new(BodyKind::DRAFT, bytes.into()).map_err(|_| ContentError::TooLong)
     }
 
-    /// Returns the body that the readers of a complete draft get.
-    pub fn to_sent_body(&self) -> Option<Body> {
-        let body = Body::new(BodyKind::CONTENT, self.content.to_bytes().into()).ok()?;
+    /// Returns the body that the readers of a complete draft get. `limit` is the last message that a change does not reach.
+    pub fn to_sent_body(&self, limit: Seq) -> Option<Body> {
+        let body = Body::new(BodyKind::CONTENT, self.content.to_limited_bytes(limit).into()).ok()?;
         Some(body.with_attributes(self.attributes.clone()?))
     }
 }

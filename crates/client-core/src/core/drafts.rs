@@ -9,7 +9,8 @@ use iris_types::{
 };
 
 use crate::{
-    ClientCore, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Now, Reference, mentions,
+    ClientCore, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Now, Reference,
+    UnsentMessage, mentions,
 };
 
 /// Reason why a draft is not complete.
@@ -200,11 +201,20 @@ impl ClientCore {
         Ok(attributes)
     }
 
+    /// Returns the local body of a committed draft, as its readers have it. `None` for all other messages.
+    pub(super) fn sent_content(&self, unsent: &UnsentMessage) -> Option<Body> {
+        let draft = Draft::of(&unsent.body)?;
+        let keys = self.encryption.as_ref().filter(|_| draft.content.target().is_some()).map(|it| &it.keys);
+        let limit =
+            keys.map_or(Seq::ZERO, |keys| keys.limit_of_sent(unsent, &draft.content, &self.config.user));
+        draft.to_sent_body(limit)
+    }
+
     /// Fails if the others would ignore a change, because its target `seq` lies below this user's floor.
     fn check_floor(&mut self, change: &Content, seq: Seq, to: &Target, now: Now) -> Result<(), Incomplete> {
-        match self.keys_at(now).map(|(keys, mut turn)| keys.own_limit(to, change, &mut turn)) {
+        match self.keys_at(now).map(|(keys, mut turn)| keys.is_barred(to, change, seq, &mut turn)) {
             Some(Poll::Pending) => Err(Incomplete::Target),
-            Some(Poll::Ready(limit)) if seq <= limit => Err(ContentError::BeforeNewKeys.into()),
+            Some(Poll::Ready(true)) => Err(ContentError::BeforeNewKeys.into()),
             _ => Ok(()),
         }
     }

@@ -6,9 +6,10 @@ use iris_client_core::{
     MemoryDatabase,
 };
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Random, Signer};
+use iris_types::limits::APPROVER_WAIT_MS;
 
 use super::account::{
-    add, alice_at_each_store, alice_with, assert_in_order, device, device_key, failure, listed, secrets,
+    add, alice_at_each_store, alice_with, assert_in_order, device, device_key, failure, list, listed, secrets,
 };
 use crate::world::{World, user};
 
@@ -167,5 +168,27 @@ fn overwritten_answer_is_made_up_for_by_the_code_or_the_recovery_key() {
         }
         world.calm();
         assert_in_order(&world, &[0, laptop]);
+    }
+}
+
+#[test]
+fn approved_device_is_not_ready_while_its_approver_may_still_bring_the_secrets() {
+    for comes_back in [true, false] {
+        let mut world = alice_with(&["phone"]);
+        let laptop = add(&mut world, "alice", "laptop");
+        let code = world.code(laptop);
+        world.devices[0].core.ask(EncryptionQuery::Approve { code }).unwrap();
+        world.run_until(|world| list(world, "alice").device(&device("laptop")).is_some());
+        world.turn_off(0);
+        world.run_for_ms(APPROVER_WAIT_MS / 2);
+        assert!(!world.devices[laptop].has_keys());
+        if comes_back {
+            world.restart(0);
+            world.run_until(|world| world.devices[laptop].has_keys());
+            assert!(secrets(&world, laptop).includes(&secrets(&world, 0)));
+        } else {
+            world.run_for_ms(APPROVER_WAIT_MS);
+            assert!(world.devices[laptop].has_keys());
+        }
     }
 }

@@ -31,6 +31,7 @@ mod random;
 mod recovery;
 pub(crate) mod removal;
 mod repair;
+mod restored_members;
 mod restores;
 mod shared_ids;
 mod unfinished_list;

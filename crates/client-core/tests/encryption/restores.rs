@@ -432,3 +432,29 @@ fn devices_lose_no_text_in_random_restores() {
         assert_recovered(&mut world, &targets, &written);
     }
 }
+
+#[test]
+fn key_event_is_made_anew_after_a_restore_that_the_inbox_does_not_show() {
+    let mut world = alice_and_bob(false);
+    let backup = world.server.clone();
+    world.send(ALICE, NewMessage::new(to("bob"), text("hello")));
+    world.run_until(|world| world.server.key_logs.get(&direct()).is_some_and(|log| !log.events.is_empty()));
+    world.turn_off(ALICE);
+    // Bob uses up the prekey that the key event names.
+    say(&mut world, BOB, &to("alice"), "lost");
+    world.calm();
+    let lost = world.server.key_log(direct()).events[0].0.hash;
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    // A real server drops the one-time prekeys in a restore, and counts that.
+    for keys in world.server.keys.values_mut() {
+        keys.prekeys.values_mut().for_each(|prekeys| prekeys.one_time.clear());
+        keys.generation += 1;
+    }
+    world.restart(ALICE);
+    world.calm();
+    assert_ne!(world.server.key_log(direct()).events[0].0.hash, lost);
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(delivered(&world, BOB), ["hello"]);
+}

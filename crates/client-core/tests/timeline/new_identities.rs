@@ -144,6 +144,35 @@ fn edit_that_waits_in_the_outbox_during_a_reset_fails() {
 }
 
 #[test]
+fn sender_shows_no_more_of_its_change_than_the_readers() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let earlier = write(&mut world, BOB, &to("alice"), "pay 1111");
+    world.pass_ms(1_000);
+    world.carry_out(BOB, EncryptionQuery::ResetIdentity);
+    world.calm();
+    world.devices[BOB].trusts_complete_drafts = true;
+    world.restart(BOB);
+    let body = crafted(&edit(&earlier, "pay 9999"), &Attributes::new());
+    assert!(matches!(send(&mut world, BOB, &to("alice"), body), Outcome::Sent { .. }));
+    assert_eq!(shown(&mut world, ALICE, &to("bob")), ["pay 1111"]);
+    assert_eq!(shown(&mut world, BOB, &to("alice")), ["pay 1111"]);
+}
+
+#[test]
+fn deletion_is_not_refused_for_a_floor_that_has_fallen_unnoticed() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let secret = write(&mut world, BOB, &to("alice"), "password");
+    world.pass_ms(1_000);
+    world.carry_out(BOB, EncryptionQuery::ResetIdentity);
+    write(&mut world, BOB, &to("alice"), "new keys");
+    world.calm();
+    world.while_suspended(BOB, |world| world.carry_out(ALICE, agree(&to("bob"), "bob")));
+    let outcome = send(&mut world, BOB, &to("alice"), Draft::deletion(secret).unwrap());
+    assert!(matches!(outcome, Outcome::Sent { .. }), "{outcome:?}");
+    assert_eq!(shown(&mut world, ALICE, &to("bob")), ["(deleted by bob)", "new keys"]);
+}
+
+#[test]
 fn change_that_arrives_before_its_target_is_judged_when_that_comes() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let earlier = write(&mut world, BOB, &to("alice"), "pay 1111");

@@ -69,6 +69,7 @@ impl Device {
         let core =
             ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
                 .waiting_for_old_clients(self.waits_for_old_clients)
+                .trusting_complete_drafts(self.trusts_complete_drafts)
                 .keeping_alarms(self.keeps_alarms)
                 .with_invitation(self.invitation.clone());
         if self.has_timeline { core.with_timeline() } else { core }

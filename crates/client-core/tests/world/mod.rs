@@ -76,6 +76,8 @@ pub(crate) struct Device {
     /// Number of attempts for a read. A change takes effect at the next start.
     pub(crate) read_attempts: Option<u32>,
     pub(crate) renews_ids: bool,
+    /// `true` if the device sends changes without a look at the floors. A change takes effect at the next start.
+    pub(crate) trusts_complete_drafts: bool,
     /// `true` if the device stores its alarms. A change takes effect at the next start.
     pub(crate) keeps_alarms: bool,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
@@ -184,6 +186,7 @@ impl World {
             invitation: None,
             reports_events: true,
             holds_stores: false,
+            trusts_complete_drafts: false,
             skew_ms: 0,
             dies: None,
             deaths: 0,

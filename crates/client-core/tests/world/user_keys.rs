@@ -22,6 +22,8 @@ pub(crate) struct UserKeys {
     pub(crate) revoked: BTreeMap<DeviceId, RevocationCause>,
     pub(crate) entries: Vec<Bytes>,
     identity: u32,
+    /// The number of restores that the server reports.
+    pub(crate) generation: u16,
     pub(crate) prekeys: BTreeMap<DeviceId, Prekeys>,
     pub(crate) backup: BTreeMap<(ConversationId, KeyEventNumber), Bytes>,
     pub(crate) values: BTreeMap<Bytes, Bytes>,
@@ -176,7 +178,7 @@ impl UserKeys {
             user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
             invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
             serves_groups_of: None,
-            generation: 0,
+            generation: self.generation,
             revoked: self.revoked.clone().into_iter().collect(),
         })
     }

@@ -46,6 +46,7 @@ macro_rules! fields {
 
 fields! {
     bool: |v, w| w.u8((*v).into()), |r| r.flag();
+    u16: |v, w| w.bytes(&v.to_be_bytes()), |r| Ok(Self::from_be_bytes(*r.array()?));
     u32: |v, w| w.u32(*v), |r| r.u32();
     Seq: |v, w| w.u64(v.0), |r| r.u64().map(Seq);
     Timestamp: |v, w| w.u64(v.0), |r| r.u64().map(Timestamp);

@@ -6,12 +6,12 @@
 
 use std::task::Poll;
 
-use iris_client_base::{Content, Reference};
-use iris_e2ee::{Admissions, CollectTree, ListMark, Succession};
+use iris_client_base::{Content, Reference, UnsentMessage};
+use iris_e2ee::{Admissions, CollectTree, ListMark, Succession, Term};
 use iris_types::keys::{KeyEvent, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{KeyEventNumber, Seq, Target, UserId};
+use iris_types::{Body, KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::{Failure, lists_of};
 use super::follow::begins_epoch;
@@ -178,12 +178,7 @@ impl Conversation {
         let Some(term) = self.floors.term(user, identity, named) else {
             return if has_started_over { NOTHING } else { Seq::ZERO };
         };
-        let limit = match change {
-            Content::Edit { .. } if is_planted(Bug::EarlierMessageEdited) => Seq::ZERO,
-            Content::Edit { .. } => term.began,
-            _ if is_foreign_deletion(user, change) => term.others,
-            _ => term.own,
-        };
+        let limit = limit_in(term, user, change);
         if has_started_over && !self.floors.is_complete { limit.max(self.floors.from.1) } else { limit }
     }
 }
@@ -195,28 +190,57 @@ impl Keys {
         !self.users.former_lists(me).is_empty()
     }
 
-    /// Returns the last message in a conversation that the others will not let this device's `change` reach.
-    pub fn own_limit(&mut self, to: &Target, change: &Content, turn: &mut Turn<'_>) -> Poll<Seq> {
+    /// Returns `true` if the others will not let this device's `change` reach the message `seq`.
+    pub fn is_barred(&mut self, to: &Target, change: &Content, seq: Seq, turn: &mut Turn<'_>) -> Poll<bool> {
         let me = turn.me;
         let needs_floors = self.has_started_over(me) || is_foreign_deletion(me, change);
         let Some(identity) =
             self.users.own().filter(|_| needs_floors).map(|own| ListMark::of(own.list).identity)
         else {
-            return Poll::Ready(Seq::ZERO); // Only a new identity or an admin has a limit.
+            return Poll::Ready(false); // Only a new identity or an admin has a limit.
         };
         let mut must_wake = false;
-        let limit = self.with_conversation(to, turn, |conversation, w| {
+        let is_barred = self.with_conversation(to, turn, |conversation, w| {
             let is_unread = conversation.record.followed.is_none() || conversation.is_following();
             if (is_unread || conversation.lacks_floors()) && !conversation.is_refused {
                 must_wake = !std::mem::replace(&mut conversation.reading.replay.is_wanted, true);
                 return Poll::Pending;
             }
-            Poll::Ready(conversation.limit_of(w, me, identity, conversation.last(), change))
+            let is_barred = seq <= conversation.limit_of(w, me, identity, conversation.last(), change);
+            let has_read = std::mem::take(&mut conversation.check.has_read_for_change);
+            // A refusal is final, and an agreement or a restore may have lowered the floor since the last read.
+            if is_barred && !has_read && !conversation.is_refused {
+                conversation.check.has_read_for_change = true;
+                conversation.read_key_log();
+                must_wake = true;
+                return Poll::Pending;
+            }
+            Poll::Ready(is_barred)
         });
         if must_wake {
             self.wake(to, me);
         }
-        limit
+        is_barred
+    }
+
+    /// Returns the limit with which readers get a change that this device has encrypted. The sender has to apply it, too, because
+    /// a floor can rise between the check of a draft and its encryption.
+    #[must_use]
+    pub fn limit_of_sent(&self, unsent: &UnsentMessage, change: &Content, me: &UserId) -> Seq {
+        let named = self.ciphertext(unsent).and_then(Body::key_event);
+        let conversation = self.conversations.all.get(&unsent.to.conversation(me));
+        let term = conversation.zip(named).and_then(|(it, named)| it.floors.of.term(me, named));
+        term.map_or(Seq::ZERO, |term| limit_in(term, me, change))
+    }
+}
+
+/// Returns the last message that a change does not reach which `user` has made in `term`.
+fn limit_in(term: Term, user: &UserId, change: &Content) -> Seq {
+    match change {
+        Content::Edit { .. } if is_planted(Bug::EarlierMessageEdited) => Seq::ZERO,
+        Content::Edit { .. } => term.began,
+        _ if is_foreign_deletion(user, change) => term.others,
+        _ => term.own,
     }
 }
 

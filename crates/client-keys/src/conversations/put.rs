@@ -15,6 +15,7 @@ use super::tag::Asked;
 impl Conversation {
     /// Stores a key event, which [`Self::send_own_event`] then sends.
     pub(super) fn put(&mut self, w: &mut Work<'_>, own: OwnKeyEvent) -> Halt {
+        let own = OwnKeyEvent { generation: w.users.generation(), ..own };
         (self.own_event, self.planning.ready, self.unsaved.record) = (Some(own), None, true);
         self.store_own_event(w);
         Halt::Server
@@ -43,15 +44,25 @@ impl Conversation {
         w.cx.requests.cancel_if(|tag| tag.is_put_into(id));
     }
 
-    /// Sends the parts, and then the key event. Halts as long as there is one.
-    pub(super) fn send_own_event(&mut self, w: &mut Work<'_>) -> Step {
-        if self
-            .own_event
-            .as_ref()
-            .is_some_and(|own| own.is_outdated && !matches!(own.progress, Progress::Sent))
-        {
+    /// Drops a key event from before a restore that the key log lacks. Halts until the connection has shown if there was a restore.
+    fn check_own_event(&mut self, w: &mut Work<'_>) -> Step {
+        let Some(own) = self.own_event.as_ref().filter(|own| !matches!(own.progress, Progress::Sent)) else {
+            return Ok(()); // There is none, or its answer is on the way.
+        };
+        if w.users.may_be_unlisted() {
+            return Err(Halt::Server);
+        }
+        let generations = own.generation.zip(w.users.generation());
+        if own.is_outdated || generations.is_some_and(|(made_in, current)| made_in != current) {
+            self.planning.prekeys.clear();
             self.drop_own_event(w);
         }
+        Ok(())
+    }
+
+    /// Sends the parts, and then the key event. Halts as long as there is one.
+    pub(super) fn send_own_event(&mut self, w: &mut Work<'_>) -> Step {
+        self.check_own_event(w)?;
         let (target, after) = (self.target.clone(), self.last());
         // Users whose devices have asked for a Welcome get a notice of a re-key.
         let askers = self

@@ -1,6 +1,7 @@
 //! Facts about the user's own device list that follow from the order of its entries.
 
 use iris_e2ee::{DeviceKey, DeviceList, ListChange, Member, PublicKey, RecoveryKey};
+use iris_types::DeviceId;
 
 /// Chance that somebody outside the device list knows the secrets of the key backup that it names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,6 +71,14 @@ pub(super) fn first_member(list: &DeviceList) -> Option<Member> {
     } else {
         None
     }
+}
+
+/// Returns the device that has put `key` into the list. `None` if the recovery key has, or if the list begins with it.
+pub(super) fn approver_of(list: &DeviceList, key: &DeviceKey) -> Option<DeviceId> {
+    list.changes().find_map(|(change, signer)| match change {
+        ListChange::Add(added) | ListChange::Renew(added) if added.member() == key.member() => signer,
+        _ => None,
+    })
 }
 
 /// Returns `true` if `key` has signed the first entry of the list.

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use iris_e2ee::{AppendError, ApprovalCode, Credential, DeviceKey, DeviceList, ListChange, Member, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::limits::{
-    APPROVAL_POLL_MS, APPROVAL_POLL_SLOW_MS, APPROVAL_POLLS_QUICK, BACKUP_SECRETS_POLL_MS,
+    APPROVAL_POLL_MS, APPROVAL_POLL_SLOW_MS, APPROVAL_POLLS_QUICK, APPROVER_WAIT_MS, BACKUP_SECRETS_POLL_MS,
     BACKUP_SECRETS_POLLS_MAX,
 };
 use iris_types::{Monotonic, Offset};
 
 use super::check::View;
-use super::list_facts::{ListFacts, has_begun};
+use super::list_facts::{ListFacts, approver_of, has_begun};
 use super::own_keys::Removal;
 use super::prekeys::Prekeys;
 use super::tag::Tag;
@@ -31,6 +31,8 @@ pub(super) struct Membership {
     pub(super) has_asked: bool,
     approval_polls: u32,
     secrets_polls: u32,
+    /// Time until which the device waits for its approver's copy of the secrets.
+    approver_awaited_until: Option<Monotonic>,
     /// Time until which the device waits for the current secrets of the key backup.
     pub(super) secrets_awaited_until: Option<Monotonic>,
     /// `true` if such a wait has ended without them, and no user key was published since.
@@ -226,8 +228,7 @@ impl Users {
             return; // Nobody could add the device to an MLS group. The upload of its prekey leads to another check.
         }
         let lacks_secrets = view.facts.names_backup && self.current_backup().is_none();
-        if lacks_secrets && self.membership.secrets_polls < BACKUP_SECRETS_POLLS_MAX {
-            self.membership.secrets_polls += 1;
+        if lacks_secrets && self.polls_for_secrets(view, cx.now) {
             return self.check.plan(cx.now.plus_millis(BACKUP_SECRETS_POLL_MS));
         }
         let newest = self.own_list().map_or(0, DeviceList::newest);
@@ -238,6 +239,18 @@ impl Users {
         self.keys.store_state(cx);
         self.membership.has_asked = false;
         self.changes.extend([Change::Ready, Change::OwnDevices { must_announce: true }]);
+    }
+
+    /// Returns `true` if a newly listed device goes on looking for the key backup's secrets. Once it is ready, its user may remove
+    /// the approver, which can be the only device that has them.
+    fn polls_for_secrets(&mut self, view: &View, now: Monotonic) -> bool {
+        if self.membership.secrets_polls < BACKUP_SECRETS_POLLS_MAX {
+            self.membership.secrets_polls += 1;
+            return true;
+        }
+        let until = *self.membership.approver_awaited_until.get_or_insert(now.plus_millis(APPROVER_WAIT_MS));
+        let approver = self.own_list().zip(self.keys.key()).and_then(|(list, key)| approver_of(list, key));
+        now < until && approver.is_some_and(|device| device != self.device && view.has_session(&device))
     }
 
     /// Records that the device list is the user's. Drops the secrets of another identity, because whoever has reset that

@@ -29,6 +29,9 @@ pub const APPROVAL_POLL_SLOW_MS: u64 = 10_000;
 pub const BACKUP_SECRETS_POLLS_MAX: u32 = 5;
 /// Milliseconds between those reads. The approving device needs three round trips.
 pub const BACKUP_SECRETS_POLL_MS: u64 = 500;
+/// Milliseconds for which the device waits beyond those reads, if its approver has a session. That may have to connect again, or to
+/// pause after a refusal.
+pub const APPROVER_WAIT_MS: u64 = 2 * KEY_PAUSE_MS;
 /// Milliseconds after which a device that has not got the key backup's secrets adds one of its own.
 pub const BACKUP_SECRETS_WAIT_MS: u64 = 10 * 60_000;
 /// Milliseconds before a device whose session has ended is removed. The device that has revoked it gets the time to

@@ -57,6 +57,12 @@ impl Chat {
             .map(Event::from)
     }
 
+    /// Lets `b` send a receipt for the message `seq`.
+    fn deliver(&mut self, seq: u64) {
+        let marks = ReceiptMarkers { delivered: Seq(seq), read: Seq::ZERO };
+        receipts::merge_markers(&mut self.conversation, &user("b"), marks, ChunkNumber::default());
+    }
+
     /// Lets `b` delete its message `seq`, and returns the refusal.
     fn remove(&mut self, seq: u64) -> Option<ErrorCode> {
         let name = RemovedMessage::new(Seq(seq), id(1, NOW));
@@ -112,20 +118,31 @@ fn new_identity_removes_earlier_messages_only_after_an_agreement() {
 fn members_are_told_what_had_not_reached_a_new_identity_until_an_agreement() {
     for (delivered, told) in [(5, vec![(user("b"), Seq(5))]), (7, Vec::new())] {
         let mut chat = Chat::new();
-        let mark = |chat: &mut Chat, seq| {
-            let marks = ReceiptMarkers { delivered: Seq(seq), read: Seq::ZERO };
-            receipts::merge_markers(&mut chat.conversation, &user("b"), marks, ChunkNumber::default());
-        };
         chat.sign("a", 1, 1);
-        mark(&mut chat, delivered);
+        chat.deliver(delivered);
         chat.sign("b", 2, 2);
         chat.conversation.last = Seq(8);
-        mark(&mut chat, 8);
+        chat.deliver(8);
         chat.sign("a", 2, 2);
         assert_eq!(floors::undelivered(&chat.conversation, &user("a")), told);
         assert_eq!(floors::undelivered(&chat.conversation, &user("stranger")), []);
         chat.sign("a", 2, 1);
         assert_eq!(floors::undelivered(&chat.conversation, &user("a")), []);
+    }
+}
+
+#[test]
+fn messages_that_were_given_back_stay_undelivered_until_a_later_receipt() {
+    for (delivered, told) in [(7, Seq(5)), (8, Seq(8))] {
+        let mut chat = Chat::new();
+        chat.sign("a", 1, 1);
+        chat.deliver(5);
+        chat.sign("b", 2, 2);
+        chat.sign("a", 2, 1);
+        chat.conversation.last = Seq(9);
+        chat.deliver(delivered);
+        chat.sign("b", 3, 4);
+        assert_eq!(floors::undelivered(&chat.conversation, &user("a")), [(user("b"), told)]);
     }
 }
 

@@ -92,11 +92,7 @@ impl World {
         if let Some(written) = scenario.messages.text(id)
             && !scenario.versions(id).any(|version| scenario.may_be_lost(version))
         {
-            if scenario
-                .messages
-                .encrypted()
-                .any(|it| it.id == id && scenario.may_be_marked_blindly(index, it))
-            {
+            if scenario.messages.encrypted().any(|it| it.id == id && scenario.may_be_marked_blindly(it)) {
                 return scenario.totals.exceptions.count(Exception::MarkedBlindly);
             }
             let text = format!("d{index} marks {id} of d{}, which was not lost", written.device);
@@ -197,13 +193,10 @@ impl Scenario {
     }
 
     /// Returns `true` if a device can have lost the root key of a message, and its author had lost a device by its time.
-    pub(super) fn may_be_marked_blindly(&self, index: usize, message: &Committed) -> bool {
-        let is_keyless = self.devices[index].read.get(&message.id) == Some(&BodyKind::NO_KEY);
+    pub(super) fn may_be_marked_blindly(&self, message: &Committed) -> bool {
         let states =
             self.wire.device_lists.get(&message.author).map(|entries| entries.states(&message.author));
-        (is_keyless
-            || self.messages.is_from_backup(message)
-            || self.messages.lost.iter().any(|it| it.id == message.id))
+        (self.messages.is_from_backup(message) || self.messages.lost.iter().any(|it| it.id == message.id))
             && states.is_some_and(|it| {
                 it.0.iter().filter_map(DeviceList::first_loss).any(|since| since <= message.sent_at)
             })

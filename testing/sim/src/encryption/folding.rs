@@ -191,7 +191,7 @@ impl<'a> Folding<'a> {
             scenario.may_be_lost(self.message.id) || parts.any(|it| scenario.may_be_lost(it.id));
         match is_doubtful {
             false if needs_mark => self.fail(Check::I3, "does not mark a lost device's part in"),
-            true if !allows_mark && !scenario.may_be_marked_blindly(self.index, self.message) => {
+            true if !allows_mark && !scenario.may_be_marked_blindly(self.message) => {
                 self.fail(Check::I3, "marks, although no lost device has a part in it,")
             }
             _ => Ok(()),

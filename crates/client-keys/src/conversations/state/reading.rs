@@ -172,4 +172,6 @@ pub(crate) struct LogCheck {
     pub(crate) is_reading: bool,
     /// `true` if the server has lost key events, until the outbox is told.
     pub(crate) has_lost: bool,
+    /// `true` once the key log is read anew for a change that a floor bars, until that change is decided.
+    pub(crate) has_read_for_change: bool,
 }

@@ -97,6 +97,8 @@ pub(crate) struct OwnKeyEvent {
     pub(crate) renews: bool,
     /// `true` if the server was restored after the key event was made.
     pub(crate) is_outdated: bool,
+    /// The server's generation when the key event was made. It shows a restore that the inbox does not.
+    pub(crate) generation: Option<u16>,
     pub(crate) progress: Progress,
 }
 
@@ -123,16 +125,18 @@ impl OwnKeyEvent {
             pending: None,
             renews: false,
             is_outdated: false,
+            generation: None,
             progress: Progress::Unsent,
         }
     }
 
     pub(crate) fn from_stored(stored: &[u8]) -> Option<Self> {
-        // Version 0.3 has stored no flag at the end.
-        let (fields, is_outdated) = decode(stored).or_else(|| Some((decode(stored)?, false)))?;
+        // Version 0.3 has stored neither the flag nor the generation.
+        let (fields, (is_outdated, generation)) =
+            decode(stored).or_else(|| Some((decode(stored)?, (false, None))))?;
         let ((([kind], renews), bytes), pending) = fields;
         let own = Self::new(KeyEventKind(kind), bytes, Vec::new());
-        Some(Self { pending: Some(pending), renews, is_outdated, ..own })
+        Some(Self { pending: Some(pending), renews, is_outdated, generation, ..own })
     }
 
     /// Returns `None` for a key event that can be made again.
@@ -140,7 +144,7 @@ impl OwnKeyEvent {
         let pending = self.pending.as_ref()?;
         Some(encode(|writer| {
             let writer = put(put(writer.u8(self.kind.0), &self.renews), &self.bytes);
-            put(put(writer, pending), &self.is_outdated);
+            put(put(put(writer, pending), &self.is_outdated), &self.generation);
         }))
     }
 
