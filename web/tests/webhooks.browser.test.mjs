@@ -54,7 +54,7 @@ test('an admin adds a webhook, and members see its notices under their label', L
   await alice.click('.dialog .button-danger');
   await bob.bringToFront();
   await notice.waitFor({ state: 'detached' });
-  await bob.waitForSelector('.bubble-deleted');
+  await bob.locator('.change', { hasText: 'alice deleted a notice of a webhook' }).waitFor();
   if (process.env.IRIS_SCREENSHOTS) await bob.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/notice-deleted.png` });
   browser.assertNoErrors();
   await profile.close();

@@ -138,6 +138,7 @@ timer-set = {part-by} verschwindende Nachrichten auf {$time} gestellt
 timer-off = {part-by} verschwindende Nachrichten ausgeschaltet
 deleted-own = {part-by} eine Nachricht gelöscht
 deleted-other = {part-by} eine Nachricht von {$user} gelöscht
+deleted-notice = {part-by} eine Meldung eines Webhooks gelöscht
 removed = Auf dem Server entfernt
 damaged = Hier fehlen Nachrichten: Der Server kann sie nicht mehr lesen
 quote-deleted = eine gelöschte Nachricht

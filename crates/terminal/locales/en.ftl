@@ -129,6 +129,7 @@ timer-set = {part-by} set the timer for disappearing messages to {$time}
 timer-off = {part-by} turned disappearing messages off
 deleted-own = {part-by} deleted a message
 deleted-other = {part-by} deleted a message of {$user}
+deleted-notice = {part-by} deleted a notice of a webhook
 removed = Removed on the server
 damaged = Messages are missing here: the server cannot read them any more
 quote-deleted = a deleted message

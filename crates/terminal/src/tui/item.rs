@@ -2,6 +2,7 @@
 
 use iris_client::{BodyKind, FileInfo, HookChange, Item, ItemKind, MessageItem, Reference, UserId};
 use iris_types::Change;
+use iris_types::hook::NOTICE_AUTHOR;
 
 use super::calendar::duration;
 use crate::encryption::without_text;
@@ -26,6 +27,9 @@ pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
     match &item.kind {
         ItemKind::Message(message) => format!("{author}: {}", summary(message)),
         ItemKind::Deleted { by } if *by == item.from => t!("deleted-own", by = by, own = own),
+        ItemKind::Deleted { by } if item.from.as_str() == NOTICE_AUTHOR => {
+            t!("deleted-notice", by = by, own = by == me)
+        }
         ItemKind::Deleted { by } => t!("deleted-other", by = by, own = by == me, user = item.from),
         ItemKind::Removed => t!("removed"),
         ItemKind::Lost => t!("damaged"),
@@ -42,7 +46,7 @@ pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
             match &change {
                 HookChange::Added(_) => t!("change-webhook-added", by = item.from, own = own, name = name),
                 HookChange::Notice(_, text) => format!("{}: {text}", t!("webhook-short", name = name)),
-                _ if item.from.as_str() == iris_types::hook::NOTICE_AUTHOR => {
+                _ if item.from.as_str() == NOTICE_AUTHOR => {
                     t!("change-webhook-removed-by-operator", name = name)
                 }
                 _ => t!("change-webhook-removed", by = item.from, own = own, name = name),

@@ -8,6 +8,9 @@ import { gistWith } from './gist.js';
 import { harmless } from './hidden.js';
 import { locale, t } from './words.js';
 
+/** The author of the notices of all webhooks, who is no person. */
+export const NOTICE_AUTHOR = '+webhook';
+
 /** Units of time with their seconds, the longest first. */
 const UNITS = [
   ['week', 604_800],
@@ -33,8 +36,8 @@ export function tickOf(chat: Chat, { seq = 0, from, sending }: Pick<Item, 'seq' 
 }
 
 /** Returns `true` for an item that is shown between the messages, and not as a bubble. */
-export function isLine({ type }: Item): boolean {
-  return ['change', 'timer', 'removed', 'lost', 'notice', 'webhook_added', 'webhook_removed'].includes(type);
+export function isLine({ type, from }: Item): boolean {
+  return from === NOTICE_AUTHOR || ['change', 'timer', 'removed', 'lost', 'notice', 'webhook_added', 'webhook_removed'].includes(type);
 }
 
 /** Returns an item in one line, without formatting. A doubtful text is never shown without a mark. */
@@ -43,6 +46,7 @@ export function lineOf(item: Item, me: string): string {
     case 'message':
       return markedGistOf(item);
     case 'deleted':
+      if (item.from === NOTICE_AUTHOR) return item.by === me ? t('webhook-deleted-line-by-you') : t('webhook-deleted-line', { name: displayName(item.by) });
       if (item.by === me) return t('message-deleted-by-you');
       return item.by === item.from ? t('message-deleted') : t('message-deleted-by', { name: displayName(item.by) });
     case 'removed':
@@ -94,7 +98,7 @@ export function noticeText({ webhook, text }: { webhook: string; text: string })
 function webhookChangeText(isAdded: boolean, webhook: string, by: string, me: string): string {
   if (by === me) return isAdded ? t('webhook-added-line-by-you', { webhook }) : t('webhook-removed-line-by-you', { webhook });
   // The server writes in this name for an administrator, who is no member.
-  if (by === '+webhook') return t('webhook-removed-line-by-administrator', { webhook });
+  if (by === NOTICE_AUTHOR) return t('webhook-removed-line-by-administrator', { webhook });
   const name = displayName(by);
   return isAdded ? t('webhook-added-line', { name, webhook }) : t('webhook-removed-line', { name, webhook });
 }

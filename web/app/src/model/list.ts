@@ -1,6 +1,7 @@
 /** The list of chats: which are shown, in which order, and who is in it. */
 
 import type { Chat } from './chat.js';
+import { NOTICE_AUTHOR } from './items.js';
 import { searchable } from './names.js';
 
 export interface Wanted {
@@ -23,9 +24,6 @@ function isBegun(chat: Chat): boolean {
   const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.draft.value !== '' || chat.newest.value?.item !== undefined;
   return chat.lastSeq.value > 0 || chat.standing.value === 'invited' || chat.openedAt > 0 || isWritten;
 }
-
-/** The author of the notices of all webhooks, who is no person. */
-const NOTICE_AUTHOR = '+webhook';
 
 /** People this device knows of, ascending. */
 export function people(chats: Iterable<Chat>): string[] {
