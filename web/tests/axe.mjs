@@ -10,11 +10,13 @@ export async function faults(page, name) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.waitForFunction((theme) => document.documentElement.dataset.theme === theme, colorScheme);
     const violations = await page.evaluate(async (isFirst) => {
-      // Colours are looked at once they have arrived.
+      // Colours are looked at once they have arrived. An inherited one takes a transition for each level of elements.
       const moving = () => document.getAnimations().filter(({ effect }) => effect.getTiming().iterations !== Infinity);
-      for (let frame = 0; frame < 2; frame += 1) {
+      for (let stillFrames = 0; stillFrames < 2; ) {
         await new Promise((resolve) => requestAnimationFrame(resolve));
-        await Promise.allSettled(moving().map(({ finished }) => finished));
+        const running = moving().filter(({ playState }) => playState === 'running');
+        stillFrames = running.length === 0 ? stillFrames + 1 : 0;
+        await Promise.allSettled(running.map(({ finished }) => finished));
       }
       // Themes differ in their colours alone.
       const runOnly = isFirst ? ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] : ['color-contrast'];

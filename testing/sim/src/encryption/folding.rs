@@ -37,7 +37,6 @@ struct Change<'a> {
 /// A message and its changes, as one device has to see them.
 pub(super) struct Folding<'a> {
     world: &'a World,
-    index: usize,
     message: &'a Committed,
     /// `true` if the message is in the history that the server gives to the device.
     is_listed: bool,
@@ -94,7 +93,6 @@ impl<'a> Folding<'a> {
         }
         Self {
             world,
-            index,
             message,
             is_listed: is_exact || scenario.is_listed(index, message),
             is_readable: is_exact || world.has_to_read(index, message, lists),
