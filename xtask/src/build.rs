@@ -76,10 +76,9 @@ fn simulator_alone(root: &Path) -> Result<Outcome> {
     process::run_build(command)
 }
 
-/// Builds the binary of a release from its commit, with the libraries that it shares with the debug build.
-fn previous(root: &Path, commit: &str) -> Result<Outcome> {
-    let target = process::target_directory(root);
-    let source = target.join("previous/source").join(commit);
+/// Returns the folder with the source of a release, and unpacks it if necessary.
+fn previous_source(root: &Path, commit: &str) -> Result<PathBuf> {
+    let source = process::target_directory(root).join("previous/source").join(commit);
     if !source.exists() {
         let unfinished = source.with_extension("unfinished");
         fs::create_dir_all(&unfinished)?;
@@ -91,6 +90,13 @@ fn previous(root: &Path, commit: &str) -> Result<Outcome> {
         }
         fs::rename(unfinished, &source)?;
     }
+    Ok(source)
+}
+
+/// Builds the binary of a release from its commit, with the libraries that it shares with the debug build.
+fn previous(root: &Path, commit: &str) -> Result<Outcome> {
+    let target = process::target_directory(root);
+    let source = previous_source(root, commit)?;
     let mut command = Command::new("cargo");
     command.current_dir(source).env("CARGO_BUILD_BUILD_DIR", &target).env("CARGO_INCREMENTAL", "0");
     command.args(["build", "--bin", "iris", "--exclude", "iris-sim"]).args(SMALL_TEST).args(PRODUCT);
@@ -167,6 +173,20 @@ pub(crate) fn previous_release(root: &Path, commit: &str) -> Result<PathBuf> {
 /// Returns the path of a program in its release build, and builds it if necessary.
 pub(crate) fn shipped_program(root: &Path, name: &str) -> Result<PathBuf> {
     built(root, shipped, "release", name)
+}
+
+/// Returns the path of the last release's binary in its release build, and builds it if necessary.
+pub(crate) fn shipped_release(root: &Path) -> Result<PathBuf> {
+    let [(_, commit), ..] = RELEASES;
+    let build = |root: &Path| {
+        let target = process::target_directory(root);
+        let mut command = Command::new("cargo");
+        command.current_dir(previous_source(root, commit)?).env("CARGO_BUILD_BUILD_DIR", &target);
+        command.args(["build", "--release", "--locked", "--package", "iris"]);
+        command.arg("--target-dir").arg(target.join("previous").join(commit));
+        process::run_build(command)
+    };
+    built(root, build, &format!("previous/{commit}/release"), "iris")
 }
 
 /// Returns the path of an example whose instructions are counted, and builds it if necessary.

@@ -77,7 +77,7 @@ enum Task {
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
     Fuzz(fuzz::Arguments),
     /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, gateway, regions, document,
-    /// hot-recipient, soak, large-group, long-chat.
+    /// hot-recipient, soak, with, large-group, long-chat.
     Bench(Passed),
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
     #[command(disable_help_flag = true)]
@@ -98,8 +98,8 @@ enum Task {
         /// Folder with `rfc9180.json` and `rfc9420.json`.
         directory: PathBuf,
     },
-    /// Run short benchmarks, and compare the results with the requirements.
-    Figures,
+    /// Measure the requirements that have a figure, and judge each. It resumes.
+    Figures(figures::Arguments),
     /// Test the client in Python, which was written from `docs/reference/protocol.md`, against a new server.
     Python,
     /// Build the TypeScript SDK and the web client. With `--check`, compare the result with the committed files.
@@ -165,7 +165,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Advisories => dependencies::advisories(root),
         Task::Differential => differential::run(root),
         Task::Vectors { directory } => vectors::run(root, directory),
-        Task::Figures => figures::run(root),
+        Task::Figures(arguments) => figures::run(root, arguments),
         Task::Python => python::run(root),
         Task::Web { check } => web::build(root, *check),
         Task::Screenshots => web::screenshots(root),

@@ -13,7 +13,7 @@ use crate::tier::Tier;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 11] = [
+pub(crate) const SCENARIOS: [&str; 12] = [
     "backup",
     "cluster",
     "crash",
@@ -24,6 +24,7 @@ pub(crate) const SCENARIOS: [&str; 11] = [
     "moves",
     "regions",
     "soak",
+    "with",
     "document",
 ];
 

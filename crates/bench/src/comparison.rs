@@ -13,6 +13,7 @@ use crate::report::Report;
 use crate::subject::Subject;
 use crate::tally::{Latency, Signals, median};
 use crate::target::Target;
+use crate::threads;
 use crate::workload::{Pace, Phase, Workload};
 
 /// Runs the scenario, prints its report, and writes the file that the options name.
@@ -86,6 +87,7 @@ fn put_own(report: &mut Report, phases: &[Phase]) -> Result<()> {
         .put("generator_cpu_us_per_message", median_of(phases, Phase::generator_us_per_message))
         .put("acked", acked)
         .put("per_message", signals.per_message(acked));
+    threads::put(report, phases);
     if let Some(first) = phases.first() {
         put_by_minute(report, first);
     }
@@ -126,7 +128,7 @@ mod tests {
         let phase = |server_us| {
             Ok(Phase {
                 window: Window { acked: 10, ..Window::new(0, 1_000_000)? },
-                time: ProcessorTime { server_us, generator_us: 0 },
+                time: ProcessorTime { server_us, ..ProcessorTime::default() },
                 by_minute: Vec::new(),
                 acked: 10,
                 signals: Signals::default(),

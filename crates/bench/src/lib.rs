@@ -1,6 +1,6 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
-//! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
+//! The load generator runs many client cores in each of its threads over epoll, with real TLS and real tokens ([`generator`]).
 //! The scenarios are in `comparison` (single, batched, light, mixed), `curve`, [`load`] (throughput, latency),
 //! `connections`, `reconnect`, `group`, `cells`, `presence`, `overload`, [`crash`] and
 //! [`fill`]. The server is always another process ([`target`]). Its floor is the `relay`.
@@ -53,6 +53,7 @@ pub mod schedule;
 mod subject;
 pub mod tally;
 pub mod target;
+mod threads;
 pub mod tls;
 mod topology;
 mod traffic;

@@ -53,6 +53,29 @@ pub enum Scenario {
     Hold(Hold),
 }
 
+impl Scenario {
+    /// Returns the options that all scenarios share, `None` if this one puts no load on a server.
+    pub const fn load_mut(&mut self) -> Option<&mut Load> {
+        Some(match self {
+            Self::Single(options) | Self::Batched(options) | Self::Light(options) | Self::Mixed(options) => {
+                &mut options.load
+            }
+            Self::Throughput(options)
+            | Self::Latency(options)
+            | Self::Reconnect(options)
+            | Self::Group(options)
+            | Self::Cells(options)
+            | Self::Presence(options)
+            | Self::Crash(options)
+            | Self::Fill(options) => &mut options.load,
+            Self::Curve(options) => &mut options.load,
+            Self::Connections(options) => &mut options.arguments.load,
+            Self::Overload(options) => &mut options.load,
+            Self::Document(_) | Self::Hold(_) => return None,
+        })
+    }
+}
+
 /// Makes a hidden option appear in the help.
 fn shown(option: Arg) -> Arg {
     option.hide(false)
@@ -108,6 +131,12 @@ pub struct Load {
     /// Binary that `--spawn` starts. `None` means the program that is running this code.
     #[arg(skip)]
     pub program: Option<PathBuf>,
+    /// Settings as TOML for the server that `--spawn` starts, unless the scenario has its own.
+    #[arg(skip)]
+    pub settings: String,
+    /// Number of the generator's threads in a comparison. `None` means one for every two processors.
+    #[arg(skip)]
+    pub generator_threads: Option<usize>,
     /// Number of members of the group (only for `group`)
     #[arg(long)]
     pub members: Option<usize>,

@@ -1,9 +1,12 @@
-//! Reads the processor time and the memory of a process from `/proc`.
+//! Reads the processor time, the memory and the ports of a process from `/proc`.
 
 use std::fs;
 use std::ops::RangeInclusive;
+use std::path::PathBuf;
 
 use anyhow::{Context, Result};
+
+use crate::threads::ThreadTimes;
 
 /// Length of a clock tick in microseconds. Linux reports processor time in ticks of 10 ms on all supported systems.
 const TICK_US: u64 = 10_000;
@@ -19,6 +22,33 @@ pub fn cpu_us(pid: u32) -> Result<u64> {
     let path = format!("/proc/{pid}/stat");
     let text = fs::read_to_string(&path).with_context(|| format!("cannot read {path}"))?;
     stat_sum(&text, CPU_FIELDS).map(|ticks| ticks * TICK_US).context("a strange stat file")
+}
+
+/// Returns the processor time of each thread of a process.
+pub(crate) fn thread_times(pid: u32) -> Result<ThreadTimes> {
+    let mut times = ThreadTimes::default();
+    for entry in fs::read_dir(format!("/proc/{pid}/task"))?.flatten() {
+        // The thread has ended since the directory was listed.
+        let Ok(text) = fs::read_to_string(entry.path().join("stat")) else { continue };
+        let name = text.split_once('(').and_then(|(_, rest)| rest.rsplit_once(')'));
+        let ((name, _), ticks) = name.zip(stat_sum(&text, CPU_FIELDS)).context("a strange stat file")?;
+        *times.0.entry(name.to_owned()).or_default() += ticks * TICK_US;
+    }
+    Ok(times)
+}
+
+/// Returns the TCP ports at which a process listens on an IPv4 address.
+pub fn listening_ports(pid: u32) -> Result<Vec<u16>> {
+    const LISTEN: &str = "0A";
+    let descriptors = fs::read_dir(format!("/proc/{pid}/fd"))?.flatten();
+    let open: Vec<PathBuf> = descriptors.filter_map(|entry| fs::read_link(entry.path()).ok()).collect();
+    let own_port = |line: &str| {
+        let fields: Vec<&str> = line.split_whitespace().collect();
+        let [_, local, _, LISTEN, _, _, _, _, _, inode, ..] = fields[..] else { return None };
+        let port = u16::from_str_radix(local.split_once(':')?.1, 16).ok()?;
+        open.contains(&PathBuf::from(format!("socket:[{inode}]"))).then_some(port)
+    };
+    Ok(fs::read_to_string(format!("/proc/{pid}/net/tcp"))?.lines().filter_map(own_port).collect())
 }
 
 /// Returns the processor time of a process and its children in microseconds, including the children that have ended.
@@ -81,6 +111,15 @@ mod tests {
     fn this_process_has_used_time_and_memory() -> Result<()> {
         let pid = std::process::id();
         assert!(cpu_us(pid)? < 1_000_000_000 && resident_bytes(pid)? > 100_000);
+        assert!(!thread_times(pid)?.0.is_empty());
+        Ok(())
+    }
+
+    #[test]
+    fn port_is_listed_while_this_process_listens() -> Result<()> {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0")?;
+        let port = listener.local_addr()?.port();
+        assert!(listening_ports(std::process::id())?.contains(&port));
         Ok(())
     }
 }

@@ -85,7 +85,7 @@ impl Relay {
         self.questions.send(answer).context("the relay has ended")?;
         let server_us = answered.recv().context("the relay has ended")?;
         let generator_us = process::cpu_us(std::process::id())?.saturating_sub(server_us);
-        Ok(ProcessorTime { server_us, generator_us })
+        Ok(ProcessorTime { server_us, generator_us, ..ProcessorTime::default() })
     }
 }
 

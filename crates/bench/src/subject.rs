@@ -43,12 +43,12 @@ impl Subject {
         match &self.kind {
             Kind::Iris(server) => {
                 let target = Target::open(server, "")?;
-                let mut pool = workload.prepare(target.access(load, workload.window())?, load.body)?;
-                workload.measure(&mut pool, load.seconds, || ProcessorTime::of_process(target.pid()))
+                let access = || target.access(load, workload.window());
+                workload.measure_in_threads(load, access, || ProcessorTime::of_process(target.pid()))
             }
             Kind::Relay(settings) => settings.run(|relay| {
-                let mut pool = workload.prepare(relay.access(load, workload.window())?, load.body)?;
-                workload.measure(&mut pool, load.seconds, || relay.processor_time())
+                let access = || relay.access(load, workload.window());
+                workload.measure_in_threads(load, access, || relay.processor_time())
             }),
         }
     }

@@ -162,6 +162,14 @@ impl Window {
         Ok(Self { from_us, until_us, acked: 0, shown: 0, send_to_ack, send_to_receive })
     }
 
+    /// Adds the messages of another window of the same length.
+    pub(crate) fn add(&mut self, other: &Self) -> Result<()> {
+        self.acked += other.acked;
+        self.shown += other.shown;
+        self.send_to_ack.add(&other.send_to_ack)?;
+        self.send_to_receive.add(&other.send_to_receive)
+    }
+
     fn holds(&self, at_us: u64) -> bool {
         (self.from_us..self.until_us).contains(&at_us)
     }

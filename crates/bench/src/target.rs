@@ -2,6 +2,7 @@
 
 use std::fs::{self, File};
 use std::io::Write as _;
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
@@ -104,8 +105,12 @@ pub fn access(ready: &Ready, protocol: u8, window: usize) -> Result<Access> {
 
 /// Reads the statistics of a server from `/stats`.
 pub fn statistics(ready: &Ready) -> Result<Value> {
-    let page =
-        read_page(ready.admin_address, "/stats", STATS_MAX).context("the admin listener does not answer")?;
+    statistics_at(ready.admin_address)
+}
+
+/// Does the same for the process whose administration listener has this address.
+pub fn statistics_at(address: SocketAddr) -> Result<Value> {
+    let page = read_page(address, "/stats", STATS_MAX).context("the admin listener does not answer")?;
     if page.status() != 200 {
         bail!("GET /stats: {}", status_line(&page));
     }
@@ -136,7 +141,7 @@ impl OwnServer {
             Some(program) => program.clone(),
             None => std::env::current_exe().context("cannot find this program's file")?,
         };
-        Self::of_program(program, overrides)
+        Self::of_program(program, if overrides.is_empty() { &load.settings } else { overrides })
     }
 
     /// Does the same as [`Self::new`] for the binary `program`.

@@ -31,6 +31,11 @@ impl Topology {
         Self { group_size, ..Self::ring(users.max(1).next_multiple_of(group_size), peers) }
     }
 
+    /// Returns one of `parts` equal shares of the users, rounded up to whole pairs or groups.
+    pub(crate) fn part(self, parts: usize) -> Self {
+        Self { users: self.users.div_ceil(parts).next_multiple_of(self.group_size.max(self.step)), ..self }
+    }
+
     pub(crate) const fn users(self) -> usize {
         self.users
     }
@@ -109,6 +114,8 @@ mod tests {
             Topology::ring(5, 20),
             Topology::pairs(5),
             Topology::with_groups(7, 2, 3),
+            Topology::with_groups(15, 2, 3).part(2),
+            Topology::pairs(10).part(2),
         ];
         for topology in all {
             let mut sources = BTreeSet::new();

@@ -1,6 +1,8 @@
 //! The loads that people and programs put on a server, and the measurement of one of them on one server.
 
-use anyhow::Result;
+use std::sync::Barrier;
+
+use anyhow::{Context, Result, anyhow};
 use iris_stdio::print_error;
 
 use crate::client_pool::{ClientPool, Faults};
@@ -11,11 +13,14 @@ use crate::process;
 use crate::report::Report;
 use crate::schedule::Schedule;
 use crate::tally::{Signals, Window};
+use crate::threads::ThreadTimes;
 use crate::topology::Topology;
 
 /// Maximum number of unacknowledged messages of a user when messages are sent at a fixed rate. This is the default of
 /// the client core.
 const OPEN_WINDOW: usize = 256;
+/// Fewest users of one thread of the generator. A ring needs more users than each has peers.
+const USERS_PER_THREAD_MIN: usize = 50;
 const MINUTE_US: u64 = 60_000_000;
 
 /// A load: who writes to whom, and when.
@@ -37,9 +42,11 @@ pub(crate) enum Pace {
 }
 
 /// Processor time in microseconds.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct ProcessorTime {
     pub(crate) server_us: u64,
+    /// The shares of the server's threads.
+    pub(crate) threads: ThreadTimes,
     pub(crate) generator_us: u64,
 }
 
@@ -109,6 +116,46 @@ impl Workload {
         Ok(pool)
     }
 
+    /// Measures this load with new users, whom several threads share. Each thread has conversations of its own.
+    pub(crate) fn measure_in_threads(
+        self,
+        load: &Load,
+        access: impl Fn() -> Result<Access> + Sync,
+        sample: impl Fn() -> Result<ProcessorTime> + Sync,
+    ) -> Result<Phase> {
+        // The other half of the processors is for the server.
+        let half = || std::thread::available_parallelism().map_or(1, usize::from) / 2;
+        let wanted = load.generator_threads.unwrap_or_else(half);
+        let threads = wanted.min(self.topology.users() / USERS_PER_THREAD_MIN).max(1);
+        let part = self.part(threads);
+        let prepared = Barrier::new(threads);
+        let run = || {
+            let pool = access().and_then(|access| part.prepare(access, load.body));
+            // A thread that has failed waits, too, because the others would otherwise wait for ever.
+            prepared.wait();
+            part.measure(&mut pool?, load.seconds, &sample)
+        };
+        let phases: Result<Vec<Phase>> = std::thread::scope(|scope| {
+            let running: Vec<_> = (0..threads).map(|_| scope.spawn(run)).collect();
+            let ended = running.into_iter().map(|thread| thread.join());
+            ended.map(|ended| ended.map_err(|_| anyhow!("a thread of the generator has panicked"))?).collect()
+        });
+        let mut phases = phases?;
+        let mut whole = phases.pop().context("the generator has no thread")?;
+        phases.iter().try_for_each(|phase| whole.add(phase))?;
+        Ok(whole)
+    }
+
+    /// Returns one of `parts` equal shares of the users and of their rate.
+    fn part(self, parts: usize) -> Self {
+        let pace = match self.pace {
+            Pace::Closed { .. } => self.pace,
+            Pace::Open { per_second } => Pace::Open { per_second: per_second / parts as f64 },
+            Pace::Mixed { per_second } => Pace::Mixed { per_second: per_second / parts as f64 },
+        };
+        Self { topology: self.topology.part(parts), pace }
+    }
+
     /// Warms the server up, measures for `seconds`, and waits for the last messages. Calls `sample` when the measured
     /// period begins, and when it ends.
     pub(crate) fn measure(
@@ -140,6 +187,7 @@ impl Workload {
         }
         let time = ProcessorTime {
             server_us: after.server_us.saturating_sub(before.server_us),
+            threads: after.threads.since(&before.threads),
             generator_us: after.generator_us.saturating_sub(before.generator_us),
         };
         let window = tally.window.clone();
@@ -189,21 +237,44 @@ impl Driver {
 impl ProcessorTime {
     /// Returns the time that the server with this process id and the generator have used so far.
     pub(crate) fn of_process(pid: u32) -> Result<Self> {
-        Ok(Self { server_us: process::cpu_us(pid)?, generator_us: process::cpu_us(std::process::id())? })
+        Ok(Self {
+            server_us: process::cpu_us(pid)?,
+            threads: process::thread_times(pid)?,
+            generator_us: process::cpu_us(std::process::id())?,
+        })
     }
 }
 
 impl Phase {
+    /// Adds the messages of another thread of the generator, which has measured the same period.
+    fn add(&mut self, other: &Self) -> Result<()> {
+        self.window.add(&other.window)?;
+        for (rate, theirs) in self.by_minute.iter_mut().zip(&other.by_minute) {
+            *rate += theirs;
+        }
+        self.acked += other.acked;
+        self.signals.add(other.signals);
+        for (key, count) in &other.faults.0 {
+            *self.faults.0.entry(key.clone()).or_default() += count;
+        }
+        Ok(())
+    }
+
     pub(crate) fn acked_per_second(&self) -> f64 {
         self.window.per_second(self.window.acked)
     }
 
+    /// Divides microseconds of the measured period by its acknowledged messages.
+    pub(crate) fn per_message(&self, us: u64) -> f64 {
+        us as f64 / self.window.acked.max(1) as f64
+    }
+
     pub(crate) fn server_us_per_message(&self) -> f64 {
-        self.time.server_us as f64 / self.window.acked.max(1) as f64
+        self.per_message(self.time.server_us)
     }
 
     pub(crate) fn generator_us_per_message(&self) -> f64 {
-        self.time.generator_us as f64 / self.window.acked.max(1) as f64
+        self.per_message(self.time.generator_us)
     }
 
     /// Returns the median time from the moment at which a message was due until its recipient had it.

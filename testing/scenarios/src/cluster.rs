@@ -4,6 +4,7 @@
 //! each commit on disk. The cores refuse a database with `fsync` off or without a synchronous standby.
 
 use std::fs;
+use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
@@ -11,7 +12,7 @@ use anyhow::{Context, Result, ensure};
 use iris_bench::clock::Stopwatch;
 use iris_bench::options::Load;
 use iris_bench::report::Report;
-use iris_bench::target::{OwnServer, Target, directory_bytes};
+use iris_bench::target::{OwnServer, Target, directory_bytes, statistics_at};
 use iris_bench::{load, machine, process};
 use iris_stdio::print_error;
 use serde_json::{Map, Value, json};
@@ -30,15 +31,19 @@ struct Parts {
     generator: u32,
     /// The edge and the cores.
     nodes: Vec<(String, u32)>,
+    /// The administration listeners of the cores.
+    pages: Vec<SocketAddr>,
     /// The first process of each database server, which starts the others.
     databases: Vec<(String, u32)>,
 }
 
-/// Processor times in microseconds, at one moment or between two.
+/// Processor times in microseconds and commits, at one moment or between two.
 #[derive(Debug)]
 struct Times {
     elapsed_us: u64,
     idle_us: u64,
+    /// Number of the chunks that all cores have committed.
+    commits: u64,
     parts: Vec<(String, u64)>,
 }
 
@@ -121,6 +126,7 @@ fn put_times(report: &mut Report, used: &Times, parts: &Parts) {
     let share = |(name, us): &(String, u64)| (name.clone(), json!(100.0 * *us as f64 / whole_us as f64));
     report
         .put("server_cpu_us_per_message", per_message(of(&parts.nodes)))
+        .put("commits_per_message", per_message(used.commits))
         .put("database_cpu_us_per_message", per_message(of(&parts.databases)))
         .put("cpu_percent_of_machine", used.parts.iter().chain(&rest).map(share).collect::<Map<_, _>>());
 }
@@ -134,10 +140,12 @@ impl Parts {
                 fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
             Ok((name, text.parse()?))
         };
-        let cores = (1..=cores).map(|number| read(format!("core-{number}")));
+        let cores: Vec<_> =
+            (1..=cores).map(|number| read(format!("core-{number}"))).collect::<Result<_>>()?;
         Ok(Self {
             generator: std::process::id(),
-            nodes: [Ok(("edge".to_owned(), edge))].into_iter().chain(cores).collect::<Result<_>>()?,
+            pages: cores.iter().map(|(_, pid)| pages_of(*pid)).collect::<Result<_>>()?,
+            nodes: [("edge".to_owned(), edge)].into_iter().chain(cores).collect(),
             databases: DATABASES.map(str::to_owned).into_iter().map(read).collect::<Result<_>>()?,
         })
     }
@@ -153,8 +161,19 @@ impl Parts {
                 process::family_cpu_us(*pid).with_context(|| format!("{name} has ended"))?,
             ));
         }
-        Ok(Times { elapsed_us: clock.micros(), idle_us: process::idle_us()?, parts })
+        let mut commits = 0;
+        for address in &self.pages {
+            commits +=
+                statistics_at(*address)?["worker"]["chunks"].as_u64().context("a core counts no chunks")?;
+        }
+        Ok(Times { elapsed_us: clock.micros(), idle_us: process::idle_us()?, commits, parts })
     }
+}
+
+/// Returns the address of a core's administration listener. The system chooses its port, and no file names that.
+fn pages_of(pid: u32) -> Result<SocketAddr> {
+    let mut addresses = process::listening_ports(pid)?.into_iter().map(|port| ([127, 0, 0, 1], port).into());
+    addresses.find(|address| statistics_at(*address).is_ok()).context("a core has no page /stats")
 }
 
 impl Times {
@@ -163,6 +182,7 @@ impl Times {
         Self {
             elapsed_us: self.elapsed_us - earlier.elapsed_us,
             idle_us: self.idle_us.saturating_sub(earlier.idle_us),
+            commits: self.commits.saturating_sub(earlier.commits),
             parts: pairs.map(|((name, now), (_, then))| (name.clone(), now.saturating_sub(*then))).collect(),
         }
     }

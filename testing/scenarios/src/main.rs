@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | files | fill | gateway | moves | regions | soak | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | files | fill | gateway | moves | regions | soak | with | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and `iris-checkers` verifies what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -40,6 +40,7 @@ fn main() -> ExitCode {
 fn run(scenario: Scenario) -> Result<()> {
     let iris = match &scenario {
         Scenario::Cluster(options::Cluster { iris: Some(iris), .. }) => iris.clone(),
+        Scenario::With(options::With { iris: Some(iris), .. }) => iris.clone(),
         Scenario::Soak(options::Soak { iris: Some(iris), .. }) => iris.clone(),
         Scenario::Years(years::Options { iris: Some(iris), .. }) => iris.clone(),
         _ => std::env::current_exe().context("cannot find this program's file")?.with_file_name("iris"),
@@ -87,6 +88,14 @@ fn run(scenario: Scenario) -> Result<()> {
         Scenario::Soak(options) => soak::run(&options, &iris),
         Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Years(options) => years::run(&options, &iris),
+        Scenario::With(mut options) => {
+            let load = options.scenario.load_mut().filter(|load| load.spawn);
+            let load = load.context("`with` needs a benchmark that starts its server: add --spawn")?;
+            load.program = Some(iris);
+            load.settings = format!("[worker]\n{}\n", options.worker.join("\n"));
+            load.generator_threads = options.threads;
+            iris_bench::run(&options.scenario)
+        }
         Scenario::Document(options) => document::write(&options),
     }
 }

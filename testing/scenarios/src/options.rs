@@ -34,6 +34,8 @@ pub(crate) enum Scenario {
     Moves(Moves),
     /// Let the same users chat for hours, and check that the server's memory and latency do not grow
     Soak(Soak),
+    /// Run a benchmark of `iris bench` with --spawn against another binary, or with other settings
+    With(With),
     /// Write a document from the JSON results of benchmarks
     Document(Document),
     /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
@@ -67,6 +69,21 @@ pub(crate) struct Cluster {
     /// The `iris` binary to measure, instead of the one beside this program
     #[arg(long)]
     pub(crate) iris: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct With {
+    /// A line for the section [worker] of the server, like `workers = 4`. Can be repeated
+    #[arg(long, value_name = "SETTING")]
+    pub(crate) worker: Vec<String>,
+    /// The `iris` binary to measure, instead of the one beside this program
+    #[arg(long)]
+    pub(crate) iris: Option<PathBuf>,
+    /// Number of the generator's threads in `single`, `batched`, `light` and `mixed` [default: one for every two processors]
+    #[arg(long)]
+    pub(crate) threads: Option<usize>,
+    #[command(subcommand)]
+    pub(crate) scenario: iris_bench::options::Scenario,
 }
 
 #[derive(Debug, Args)]
