@@ -1,6 +1,7 @@
 //! Threads that carry out the calls of the workers to the storage engine.
 //!
-//! Each worker's log has its own thread, because every commit waits for an append. All workers share the other threads.
+//! Each worker has threads of its own for its log, because every commit waits for an append, and for its merges, which grow with
+//! its work. All workers share the other threads.
 //! Reads and writes have different threads, so that no read waits for a long write. Pages have threads of their own, so
 //! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them,
 //! unless they have fallen behind.
@@ -16,14 +17,6 @@ use rustix::process::nice;
 use crate::event::Event;
 use crate::{CoreState, EventHandler, lock, spawn};
 
-/// Number of reader threads per processor, in each of two pools: one reads rows for decisions, the other reads pages.
-/// There is more than one per processor, because they mostly wait for the disk.
-const READERS_PER_PROCESSOR: usize = 2; // layout
-/// Smallest number of threads in each of the two pools of readers (for decisions and for pages), however few processors
-/// there are.
-const READERS_MIN: usize = 4; // layout
-/// Number of threads that write the runs of flushes, and that change registers.
-const WRITERS: usize = 2; // layout
 /// Additional niceness of the thread that merges runs. It gets about a third of the processor time of another thread.
 const BACKGROUND_NICENESS: i32 = 5; // layout
 
@@ -37,12 +30,18 @@ pub(crate) struct Job {
 /// Queues of the calls that wait for a thread, one queue for each pool of threads. They need no limit of their own,
 /// because each worker limits its unfinished calls.
 pub(crate) struct CallQueues {
-    logs: Vec<Arc<JobQueue>>,
+    of_workers: Vec<WorkerQueues>,
     reads: Arc<JobQueue>,
     pages: Arc<JobQueue>,
     writes: Arc<JobQueue>,
     heartbeats: Arc<JobQueue>,
     copies: Arc<JobQueue>,
+}
+
+/// The queues of one worker, each for one thread.
+#[derive(Default)]
+struct WorkerQueues {
+    log: Arc<JobQueue>,
     background: Arc<JobQueue>,
     overdue_merges: Arc<JobQueue>,
 }
@@ -63,27 +62,26 @@ struct Jobs {
 impl CallQueues {
     pub(crate) fn new(workers: u16) -> Self {
         Self {
-            logs: (0..workers).map(|_| Arc::default()).collect(),
+            of_workers: (0..workers).map(|_| WorkerQueues::default()).collect(),
             reads: Arc::default(),
             pages: Arc::default(),
             writes: Arc::default(),
             heartbeats: Arc::default(),
             copies: Arc::default(),
-            background: Arc::default(),
-            overdue_merges: Arc::default(),
         }
     }
 
     pub(crate) fn submit(&self, job: Job) {
+        let own = self.of_workers.get(usize::from(job.worker.0));
         let queue = match job.call.queue() {
-            CallQueue::Log => self.logs.get(usize::from(job.worker.0)).unwrap_or(&self.writes),
+            CallQueue::Log => own.map_or(&self.writes, |own| &own.log),
             CallQueue::Read if job.call.reads_for_pages() => &self.pages,
             CallQueue::Read => &self.reads,
             CallQueue::Write => &self.writes,
             CallQueue::Heartbeat => &self.heartbeats,
             CallQueue::Copies => &self.copies,
-            CallQueue::Background => &self.background,
-            CallQueue::OverdueMerges => &self.overdue_merges,
+            CallQueue::Background => own.map_or(&self.writes, |own| &own.background),
+            CallQueue::OverdueMerges => own.map_or(&self.writes, |own| &own.overdue_merges),
         };
         queue.put(job);
     }
@@ -100,15 +98,8 @@ impl CallQueues {
     }
 
     fn all(&self) -> impl Iterator<Item = &Arc<JobQueue>> {
-        self.logs.iter().chain([
-            &self.reads,
-            &self.pages,
-            &self.writes,
-            &self.heartbeats,
-            &self.copies,
-            &self.background,
-            &self.overdue_merges,
-        ])
+        let own = self.of_workers.iter().flat_map(|own| [&own.log, &own.background, &own.overdue_merges]);
+        own.chain([&self.reads, &self.pages, &self.writes, &self.heartbeats, &self.copies])
     }
 }
 
@@ -156,6 +147,7 @@ impl JobQueue {
 /// Starts the threads for all queues.
 pub(crate) fn start(
     shared: &Arc<CoreState>,
+    readers: usize,
     engine: &Engine,
     report: &EventHandler,
 ) -> std::io::Result<Vec<JoinHandle<()>>> {
@@ -174,22 +166,22 @@ pub(crate) fn start(
         Ok::<_, std::io::Error>(())
     };
     let queues = &shared.call_queues;
-    for (worker, log) in queues.logs.iter().enumerate() {
-        start(format!("log-{worker}"), log, 0)?;
+    for (worker, own) in queues.of_workers.iter().enumerate() {
+        start(format!("log-{worker}"), &own.log, 0)?;
+        start(format!("background-{worker}"), &own.background, BACKGROUND_NICENESS)?;
+        // A thread of its own, because not every process may lower the niceness of a thread again.
+        start(format!("overdue-{worker}"), &own.overdue_merges, 0)?;
     }
-    let processors = std::thread::available_parallelism().map_or(1, usize::from);
-    for number in 0..READERS_MIN.max(processors * READERS_PER_PROCESSOR) {
+    for number in 0..readers {
         start(format!("read-{number}"), &queues.reads, 0)?;
         start(format!("page-{number}"), &queues.pages, 0)?;
     }
-    for number in 0..WRITERS {
+    // Each worker can have a flush under way, and one more thread changes registers meanwhile.
+    for number in 0..=queues.of_workers.len() {
         start(format!("write-{number}"), &queues.writes, 0)?;
     }
     start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
     start("copies".to_owned(), &queues.copies, 0)?;
-    start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
-    // A thread of its own, because not every process may lower the niceness of a thread again.
-    start("overdue-merges".to_owned(), &queues.overdue_merges, 0)?;
     Ok(threads)
 }
 

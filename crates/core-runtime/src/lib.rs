@@ -75,6 +75,8 @@ pub struct CoreConfig {
     pub to_cells: Option<CellSender>,
     /// Number of workers. Each has its own thread and its own log.
     pub workers: u16,
+    /// Number of threads in each of the two pools that read runs: one for decisions, and one for pages.
+    pub readers: usize,
     pub limits: WorkerLimits,
     pub engine: Engine,
     /// Bytes of decoded run blocks that are kept in memory, for all workers together.
@@ -176,7 +178,7 @@ impl Core {
         });
         shared.edges.raise_format(config.format);
         let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
-        let mut threads = call_queues::start(&shared, &config.engine, &config.report)?;
+        let mut threads = call_queues::start(&shared, config.readers, &config.engine, &config.report)?;
         threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
         let progress = Arc::new(driver::Progress::new(workers, Arc::clone(&config.report)));
         for ((index, mailbox), seed) in (0..workers).zip(&shared.mailboxes).zip(config.seeds) {

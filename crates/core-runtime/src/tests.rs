@@ -20,6 +20,7 @@ fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
         cells: Cells::SINGLE,
         to_cells: None,
         workers: 1,
+        readers: 2,
         limits: WorkerLimits::default(),
         engine: iris_store::memory::MemoryEngine::new().engine(),
         block_cache_bytes: 0,

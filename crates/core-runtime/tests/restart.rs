@@ -107,6 +107,7 @@ impl Server {
             to_cells: None,
             vnodes: VNODES,
             workers,
+            readers: 2,
             limits: WorkerLimits::default(),
             engine: faulty,
             block_cache_bytes: 0,

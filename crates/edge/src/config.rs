@@ -47,6 +47,9 @@ pub struct EdgeConfig {
     /// Greatest number of open connections. Each needs a file descriptor. Further clients wait until a connection is
     /// closed. The number is divided equally among the event loops.
     pub connections_max: usize,
+    /// Greatest number of TLS handshakes in progress. The number is divided equally among the event loops, of which each gets at
+    /// least [`iris_server_limits::HANDSHAKES_IN_FLIGHT_MIN`].
+    pub handshakes_max: usize,
     /// Greatest number of output bytes that may wait for slow clients, summed over all connections. Above it, the
     /// connections that have been stalled longest are closed. The number is divided equally among the event loops.
     pub output_bytes_max: usize,

@@ -304,10 +304,12 @@ impl Connection {
     }
 
     fn start_protocol(&mut self, context: &mut LoopContext) {
-        let Stage::Handshake { tls, site, proxy, .. } = std::mem::replace(&mut self.stage, Stage::Ended)
+        let Stage::Handshake { tls, site, proxy, mut hello, .. } =
+            std::mem::replace(&mut self.stage, Stage::Ended)
         else {
             return; // The handshake is already over. The connection ends.
         };
+        hello.set_silent(false, context);
         context.totals.handshakes_in_flight -= 1;
         let (wants_frames, is_challenge) = (tls.is_for(iris_protocol::ALPN), tls.is_for(ALPN_OF_CHALLENGES));
         let wants_http = tls.is_for(b"http/1.1");
@@ -424,7 +426,8 @@ impl Connection {
     /// change of the stage uses this function, except the one at the end of a successful handshake.
     fn change_stage(&mut self, stage: Stage, context: &mut LoopContext) {
         match std::mem::replace(&mut self.stage, stage) {
-            Stage::Handshake { .. } => {
+            Stage::Handshake { mut hello, .. } => {
+                hello.set_silent(false, context);
                 context.totals.handshakes_in_flight -= 1;
                 context.totals.handshakes_failed += 1;
             }

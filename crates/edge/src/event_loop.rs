@@ -58,6 +58,7 @@ pub(crate) struct EventLoop {
     /// Indexes in `acceptors` of the listeners for which this turn has an event.
     ready_listeners: Vec<usize>,
     connections_max: usize,
+    handshakes_max: usize,
     waiting_output: WaitingOutput,
     inbox: Arc<EdgeInbox>,
     core: Arc<dyn CoreLink>,
@@ -67,7 +68,8 @@ pub(crate) struct EventLoop {
     context: LoopContext,
     indicators: Indicators,
     deadline_scan: DeadlineScan,
-    handshake_queue: HandshakeQueue,
+    silent: HandshakeQueue,
+    stalled: HandshakeQueue,
     hello_queue: HelloQueue,
     handshake_share: HandshakeShare,
     deferred_reads: DeferredReads,
@@ -122,7 +124,10 @@ impl EventLoop {
             slab: Slab::default(),
             deadline_scan: DeadlineScan::new(context.now.monotonic),
             context,
-            handshake_queue: HandshakeQueue::default(),
+            handshakes_max: (config.handshakes_max / config.inboxes.len())
+                .max(iris_server_limits::HANDSHAKES_IN_FLIGHT_MIN),
+            silent: HandshakeQueue::of(Connection::is_silent),
+            stalled: HandshakeQueue::of(Connection::is_stalled),
             hello_queue: HelloQueue::default(),
             handshake_share: HandshakeShare::default(),
             deferred_reads: DeferredReads::default(),
@@ -230,7 +235,7 @@ impl EventLoop {
     fn handle_socket(&mut self, key: Key, flags: EventFlags) {
         let has_room = self.core_has_room();
         let Some(connection) = self.slab.at(key) else { return }; // An earlier event has ended the connection.
-        if flags.contains(EventFlags::IN) && connection.queue_hello() {
+        if flags.contains(EventFlags::IN) && connection.queue_hello(&mut self.context) {
             self.hello_queue.add(key, self.context.now.monotonic);
         } else if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
             connection.reading = Reading::Deferred;

@@ -1,44 +1,51 @@
 //! Connections that have not sent a complete ClientHello, the oldest first.
 //!
-//! The number of handshakes at the same time is limited. If a new connection needs room, the oldest one in this queue
-//! is closed, so that clients that send nothing cannot keep others out. No connection is closed for this reason before
-//! it is [`HELLO_MS_MIN`] old.
+//! If a new connection or handshake needs room, the oldest one in such a queue is closed, so that clients that send nothing
+//! cannot keep others out. No connection is closed for this reason before it is [`HELLO_MS_MIN`] old.
 
 use std::collections::VecDeque;
 
-use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, HELLO_READS_MAX};
+use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MIN, HELLO_MS_MIN, HELLO_READS_MAX};
 use iris_types::Monotonic;
 
+use crate::connection::Connection;
+use crate::loop_context::LoopContext;
 use crate::slab::{Key, Slab};
 
-/// Queue of the connections that have not sent a complete TLS ClientHello, with the times at which they were accepted.
-/// They are the candidates for closing when too many handshakes are in progress. Connections that have since sent one,
-/// or have ended, are removed lazily.
-#[derive(Default)]
-pub(crate) struct HandshakeQueue(VecDeque<(Key, Monotonic)>);
-
-impl HandshakeQueue {
-    pub(crate) fn add(&mut self, key: Key, now: Monotonic, slab: &mut Slab) {
-        let entries_each = 1 + usize::from(HELLO_READS_MAX);
-        if self.0.len() >= 2 * entries_each * HANDSHAKES_IN_FLIGHT_MAX {
-            // This removes at least half of the entries, because no more than [`HANDSHAKES_IN_FLIGHT_MAX`] connections
-            // can be silent. Each is added again after a read that leaves its ClientHello incomplete.
-            self.0.retain(|(key, _)| is_silent(slab, *key));
-        }
-        self.0.push_back((key, now));
-    }
-
-    /// Returns the connection to close if a new one needs room: the oldest that has not sent a complete ClientHello.
-    /// `None` if there is none, or if it still has time to send one.
-    pub(crate) fn next_to_close(&mut self, now: Monotonic, slab: &mut Slab) -> Option<Key> {
-        while self.0.front().is_some_and(|(key, _)| !is_silent(slab, *key)) {
-            self.0.pop_front();
-        }
-        let (key, since) = self.0.front()?;
-        (now >= since.plus_millis(HELLO_MS_MIN)).then_some(*key)
-    }
+/// Queue of the connections that are in one state of waiting, with the times at which they entered it. Connections that have
+/// since left that state, or have ended, are removed lazily.
+pub(crate) struct HandshakeQueue {
+    entries: VecDeque<(Key, Monotonic)>,
+    belongs: fn(&Connection) -> bool,
 }
 
-fn is_silent(slab: &mut Slab, key: Key) -> bool {
-    slab.at(key).is_some_and(|connection| connection.awaits_hello())
+impl HandshakeQueue {
+    /// Returns an empty queue for the connections for which `belongs` is `true`.
+    pub(crate) fn of(belongs: fn(&Connection) -> bool) -> Self {
+        Self { entries: VecDeque::new(), belongs }
+    }
+
+    pub(crate) fn add(&mut self, key: Key, slab: &mut Slab, context: &LoopContext) {
+        let belongs = self.belongs;
+        // A connection is added again after each read that leaves its ClientHello incomplete.
+        let entries_each = 1 + usize::from(HELLO_READS_MAX);
+        let handshakes = (context.totals.handshakes_in_flight as usize).max(HANDSHAKES_IN_FLIGHT_MIN);
+        if self.entries.len() >= 2 * entries_each * handshakes {
+            // This removes at least half of the entries.
+            self.entries.retain(|(key, _)| slab.at(*key).is_some_and(|it| belongs(it)));
+            self.entries.shrink_to_fit();
+        }
+        self.entries.push_back((key, context.now.monotonic));
+    }
+
+    /// Returns the connection to close if a new one needs room. `None` if there is none, or if the oldest still has time to send
+    /// its ClientHello.
+    pub(crate) fn next_to_close(&mut self, now: Monotonic, slab: &mut Slab) -> Option<Key> {
+        let belongs = self.belongs;
+        while self.entries.front().is_some_and(|(key, _)| !slab.at(*key).is_some_and(|it| belongs(it))) {
+            self.entries.pop_front();
+        }
+        let (key, since) = self.entries.front()?;
+        (now >= since.plus_millis(HELLO_MS_MIN)).then_some(*key)
+    }
 }

@@ -54,6 +54,8 @@ pub(crate) struct LoopContext {
     pub(crate) plaintext: Vec<u8>,
     /// Buffer for encrypted output.
     pub(crate) output: Vec<u8>,
+    /// Number of the connections that have sent no byte of their ClientHello.
+    pub(crate) silent_connections: usize,
     /// Counters of this event loop since its start.
     pub(crate) totals: Statistics,
 }
@@ -81,6 +83,7 @@ impl LoopContext {
             refusals,
             proxies: Arc::clone(&config.proxies),
             ciphers: Ciphers::new(),
+            silent_connections: 0,
             core_batch: CoreBatch::default(),
             input: vec![0; INPUT_BYTES],
             frames: Vec::new(),

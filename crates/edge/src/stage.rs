@@ -31,6 +31,15 @@ pub(crate) struct HelloReads {
     pub(crate) is_queued: bool,
     /// Number of reads that have waited there.
     pub(crate) count: u8,
+    /// `true` while no byte of the ClientHello has come. The connection then takes no place among the handshakes.
+    pub(crate) is_silent: bool,
+}
+
+impl HelloReads {
+    pub(crate) fn set_silent(&mut self, is_silent: bool, context: &mut LoopContext) {
+        context.silent_connections += usize::from(is_silent);
+        context.silent_connections -= usize::from(std::mem::replace(&mut self.is_silent, is_silent));
+    }
 }
 
 #[allow(
@@ -101,6 +110,8 @@ impl Stage {
         let tls = Box::new(Handshake::new(&context.tls).ok()?);
         context.totals.handshakes_in_flight += 1;
         let until = context.now.monotonic.plus_millis(HANDSHAKE_MS_MAX);
-        Some(Self::Handshake { tls, until, hello: HelloReads::default(), site, proxy })
+        let mut hello = HelloReads::default();
+        hello.set_silent(true, context);
+        Some(Self::Handshake { tls, until, hello, site, proxy })
     }
 }

@@ -7,7 +7,7 @@ use std::net::{Shutdown, TcpStream};
 use iris_protocol::Versions;
 use iris_protocol::client::ClientEvent;
 use iris_protocol::server::ServerConfig;
-use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, LINGER_MS_MAX};
+use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MIN, HELLO_MS_MIN, LINGER_MS_MAX};
 use iris_types::ErrorCode;
 use iris_types::limits::{
     HANDSHAKE_MS_MAX, IDLE_MS_MAX, LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX,
@@ -359,22 +359,27 @@ fn client_that_does_not_read_is_disconnected_in_time() {
 }
 
 #[test]
-fn handshakes_are_limited_and_silent_clients_make_room() {
-    const MAX: u64 = HANDSHAKES_IN_FLIGHT_MAX as u64;
+fn handshakes_are_limited_and_stalled_ones_make_room() {
+    const MAX: u64 = HANDSHAKES_IN_FLIGHT_MIN as u64;
     const MORE: u64 = 20;
     let world = World::new();
+    let hello = client_hello(&world);
     let mut talker = connect(&world);
-    talker.write_all(&client_hello(&world)).unwrap();
+    talker.write_all(&hello).unwrap();
     std::io::Read::read_exact(&mut talker, &mut [0]).unwrap();
-    let silent: Vec<TcpStream> = (1..MAX + MORE).map(|_| connect(&world)).collect();
-    let statistics = world.wait_for("full", |statistics| statistics.handshakes_in_flight == MAX);
-    assert_eq!(statistics.connections, MAX);
+    let mut stalled: Vec<TcpStream> = (1..MAX + MORE).map(|_| connect(&world)).collect();
+    stalled.iter_mut().for_each(|socket| socket.write_all(&hello[..1]).unwrap());
+    let read = hello.len() as u64 + MAX - 1;
+    world.wait_for("full", |statistics| {
+        statistics.bytes_received == read && statistics.accepted == MAX + MORE
+    });
     world.advance_and_look(HELLO_MS_MIN - 1);
-    assert_eq!(world.edge.statistics().accepted, MAX, "the others wait");
+    let statistics = world.edge.statistics();
+    assert_eq!((statistics.bytes_received, statistics.handshakes_failed), (read, 0), "the others wait");
     world.advance(1);
-    let statistics = world.wait_for("the others", |statistics| statistics.accepted == MAX + MORE);
+    let statistics = world.wait_for("the others", |statistics| statistics.bytes_received == read + MORE);
     assert_eq!((statistics.handshakes_in_flight, statistics.handshakes_failed), (MAX, MORE));
-    // A regular client gets in while silent ones hold all other places.
+    // A regular client gets in while stalled ones hold all other places.
     let alice = Client::login(&world, "alice", Versions::ALL);
     let statistics = world.wait_for("in", |statistics| statistics.sessions == 1);
     assert_eq!((statistics.handshakes_in_flight, statistics.handshakes_failed), (MAX - 1, MORE + 1));
@@ -384,7 +389,35 @@ fn handshakes_are_limited_and_silent_clients_make_room() {
     assert_eq!(error.kind(), std::io::ErrorKind::WouldBlock, "still open");
     world.advance(HANDSHAKE_MS_MAX + 1_000);
     world.wait_for("only her", |statistics| statistics.connections == 1);
-    drop((silent, talker, alice));
+    drop((stalled, talker, alice));
+    wait_until_empty(&world);
+}
+
+#[test]
+fn connection_whose_first_bytes_are_late_is_kept_while_there_is_room() {
+    const COUNT: u64 = HANDSHAKES_IN_FLIGHT_MIN as u64 + 20;
+    let world = World::new();
+    let mut late: Vec<TcpStream> = (0..COUNT).map(|_| connect(&world)).collect();
+    world.wait_for("all", |statistics| statistics.accepted == COUNT);
+    world.advance_and_look(2 * HELLO_MS_MIN);
+    let alice = Client::login(&world, "alice", Versions::ALL);
+    late[0].write_all(&client_hello(&world)).unwrap();
+    std::io::Read::read_exact(&mut late[0], &mut [0]).unwrap();
+    assert_eq!(world.wait_for("in", |statistics| statistics.sessions == 1).handshakes_failed, 0);
+    drop((late, alice));
+    wait_until_empty(&world);
+}
+
+#[test]
+fn silent_connection_gives_its_descriptor_to_a_new_one() {
+    let world = World::bounded(4, 1, ServerConfig::default(), |core| core);
+    let silent: Vec<TcpStream> = (0..4).map(|_| connect(&world)).collect();
+    world.wait_for("full", |statistics| statistics.connections == 4);
+    world.advance_and_look(HELLO_MS_MIN);
+    let alice = Client::login(&world, "alice", Versions::ALL);
+    let statistics = world.wait_for("in", |statistics| statistics.sessions == 1);
+    assert_eq!((statistics.connections, statistics.handshakes_failed), (4, 1));
+    drop((silent, alice));
     wait_until_empty(&world);
 }
 

@@ -115,7 +115,9 @@ fn log_tells_start_stop_and_administration() {
     assert_eq!(code, Some(0));
     assert_eq!(server.stop(), Some(0));
     let log = server.log();
-    let lines: Vec<&str> = log.lines().collect();
+    let (sizes, rest) = log.split_once('\n').unwrap();
+    assert!(sizes.contains("MiB for tables and caches"), "{log}");
+    let lines: Vec<&str> = rest.lines().collect();
     assert_eq!(lines.len(), 5, "{log}");
     assert!(
         lines[0].contains("the data are those of cluster ") && lines[0].ends_with("generation 0"),

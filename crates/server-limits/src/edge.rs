@@ -61,11 +61,11 @@ pub const CLOCK_STEP_MS: u64 = 100;
 // --- connections ------------------------------------------------------------------------------------------
 
 /// Minimum time in milliseconds that a new connection gets to send its TLS ClientHello: one slow round trip. After
-/// that, it may be closed to make room for another connection if too many handshakes are in progress.
+/// that, it may be closed to make room for another connection if the server has none.
 pub const HELLO_MS_MIN: u64 = 500;
-/// TLS handshakes that one event loop has in progress. Further connections wait in the listen queue of the socket, or
-/// replace the oldest connection that has not sent a ClientHello.
-pub const HANDSHAKES_IN_FLIGHT_MAX: usize = 256;
+/// TLS handshakes that one event loop can have in progress on the smallest machine. A further ClientHello waits, or replaces the
+/// oldest one that is incomplete.
+pub const HANDSHAKES_IN_FLIGHT_MIN: usize = 256;
 /// Maximum total size in bytes of the TLS handshake messages in one direction of a connection. A ClientHello with a
 /// hybrid key exchange has about 1,800 bytes.
 pub const HANDSHAKE_BYTES_MAX: usize = 32 * 1_024;

@@ -10,6 +10,7 @@ mod regions;
 mod release_0_1;
 mod storage;
 mod traces;
+mod worker;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -34,6 +35,8 @@ pub use self::release_0_1::with_default_logins;
 pub(crate) use self::storage::IN_A_DATABASE;
 pub use self::storage::{OF_AN_EDGE, Postgres, Storage};
 pub use self::traces::Traces;
+pub(crate) use self::worker::Sizes;
+pub use self::worker::Worker;
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
 /// explanation.
@@ -208,44 +211,6 @@ pub struct Encryption {
     pub(crate) hold_first_keys_in_groups: Option<bool>,
 }
 
-/// Settings of the workers for batching, flushing and caching. Tests use small values.
-#[derive(Clone, Debug, Deserialize, PartialEq)]
-#[serde(deny_unknown_fields, default)]
-pub struct Worker {
-    pub workers: u16,
-    pub vnodes: u32,
-    pub(crate) flush_bytes: usize,
-    pub(crate) flush_interval_ms: u64,
-    pub(crate) dirty_bytes: usize,
-    pub(crate) log_tail_bytes: u64,
-    pub(crate) state_cache_bytes: usize,
-    pub(crate) block_cache_bytes: usize,
-    pub(crate) index_cache_bytes: usize,
-    /// Time in milliseconds for which a chunk waits for further events, even if no other chunk is being written.
-    pub(crate) linger_ms: u64,
-    /// `true` if the messages and reads of all direct conversations are linearizable.
-    pub(crate) critical_direct_conversations: bool,
-}
-
-impl Default for Worker {
-    fn default() -> Self {
-        use iris_server_limits as limits;
-        Self {
-            workers: 1,
-            vnodes: 256,
-            flush_bytes: limits::FLUSH_BYTES,
-            flush_interval_ms: limits::FLUSH_INTERVAL_MS,
-            dirty_bytes: limits::DIRTY_BYTES_MAX,
-            log_tail_bytes: limits::LOG_TAIL_BYTES_MAX,
-            state_cache_bytes: limits::STATE_CACHE_BYTES,
-            block_cache_bytes: limits::BLOCK_CACHE_BYTES,
-            index_cache_bytes: limits::INDEX_CACHE_BYTES,
-            linger_ms: 0,
-            critical_direct_conversations: false,
-        }
-    }
-}
-
 impl From<Proxies> for iris_http::proxy::Proxies {
     fn from(Proxies { proxy_protocol, x_forwarded_for, forwarded }: Proxies) -> Self {
         Self { proxy_protocol, x_forwarded_for, forwarded }
@@ -381,15 +346,7 @@ impl Config {
         Provider::check_all(&self.provider)?;
         self.traces.iter().try_for_each(Traces::check)?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
-        if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
-            return Err(("vnodes", "1 to 65536".to_owned()));
-        }
-        let most = iris_server_limits::LOGS_MAX;
-        if !(1..=most).contains(&usize::from(self.worker.workers))
-            || u32::from(self.worker.workers) > self.worker.vnodes
-        {
-            return Err(("workers", format!("1 to {most}, and not more than vnodes")));
-        }
+        self.worker.check()?;
         self.check_regions()
     }
 

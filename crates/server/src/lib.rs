@@ -21,6 +21,7 @@ pub mod enrolment;
 pub mod files;
 mod key_rotation;
 mod line;
+mod machine;
 mod monitoring;
 pub mod node;
 pub mod setup;

@@ -1,7 +1,7 @@
 //! Computes from measurements how many machines a load needs. Each machine runs an edge and a core.
 
 use anyhow::{Context, Result, ensure};
-use iris_server_limits::{BLOCK_CACHE_BYTES, DIRTY_BYTES_MAX, INDEX_CACHE_BYTES, STATE_CACHE_BYTES};
+use iris_server_limits::Machine;
 
 use super::estimate::{Estimate, round_up};
 use super::exceeded::Deployment;
@@ -13,8 +13,6 @@ use super::text::{decimal, row, table, whole};
 const PROCESSOR_SHARE: f64 = 0.5;
 const MEMORY_SHARE: f64 = 0.8;
 const DISK_SHARE: f64 = 0.7;
-/// Memory of a server without connections, when its memory tables and caches are full.
-const BASE_BYTES: f64 = (DIRTY_BYTES_MAX + BLOCK_CACHE_BYTES + INDEX_CACHE_BYTES + STATE_CACHE_BYTES) as f64;
 /// The number of vnodes is fixed when the data are created. With so many for each machine, a cluster can still grow.
 const VNODES_PER_MACHINE: f64 = 32.0;
 /// Default of the setting `vnodes`.
@@ -75,7 +73,12 @@ impl Demand {
     }
 
     /// Returns the resources that each of `machines` uses.
-    fn use_of_each(&self, machines: f64, measured: &Measurements) -> Resources<Estimate> {
+    fn use_of_each(
+        &self,
+        machines: f64,
+        available: &Resources<f64>,
+        measured: &Measurements,
+    ) -> Resources<Estimate> {
         let connections = self.connections / machines;
         let has_more_connections = connections > measured.connections;
         let messages = measured.cpu_us_of_messages(self.messages_per_second / machines);
@@ -90,7 +93,7 @@ impl Demand {
                 is_extrapolated: messages.is_extrapolated || has_more_connections,
             },
             memory_bytes: Estimate {
-                value: BASE_BYTES + connections * measured.bytes_per_connection,
+                value: available.base_bytes() + connections * measured.bytes_per_connection,
                 is_extrapolated: has_more_connections,
             },
             disk_bytes: Estimate {
@@ -98,6 +101,17 @@ impl Demand {
                 is_extrapolated: measured.storage.is_some_and(|storage| stored_messages > storage.messages),
             },
         }
+    }
+}
+
+impl Resources<f64> {
+    /// Returns the memory of a server on such a machine without connections, when its memory tables and caches are full.
+    #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)] // whole, positive numbers
+    fn base_bytes(&self) -> f64 {
+        let machine =
+            Machine { processors: self.processors as usize, memory_bytes: self.memory_bytes as u64 };
+        let workers = machine.workers();
+        machine.memory_sizes(workers, true).total_bytes(workers) as f64
     }
 }
 
@@ -126,12 +140,12 @@ impl Sizing {
             memory_bytes: options.memory_gib.map_or(measured.memory_gib, f64::from) * GIB,
             disk_bytes: f64::from(options.disk_gb) * GB,
         };
-        let machines = fewest(|machines| demand.use_of_each(machines, measured).fits(&available))
+        let machines = fewest(|machines| demand.use_of_each(machines, &available, measured).fits(&available))
             .context("no number of such machines is enough for this load")?;
         // Each cell has a machine of its own, and all have the same number.
         let cells = f64::from(options.cells);
         let machines = (machines / cells).ceil() * cells;
-        let mut used = demand.use_of_each(machines, measured);
+        let mut used = demand.use_of_each(machines, &available, measured);
         used.processors.is_extrapolated |= available.processors != measured.processors;
         let login_seconds = connections / machines * measured.cpu_us_per_login / 1e6;
         let reconnect_seconds = Estimate {

@@ -4,7 +4,6 @@
 use std::io;
 use std::os::fd::AsFd as _;
 
-use iris_server_limits::HANDSHAKES_IN_FLIGHT_MAX;
 use iris_types::ErrorCode;
 use rustix::event::epoll::{self, EventData, EventFlags};
 
@@ -26,10 +25,7 @@ impl EventLoop {
 
     fn close_expired_hellos(&mut self) {
         while let Some(key) = self.hello_queue.next_expired(self.context.now.monotonic) {
-            if let Some(connection) = self.slab.at(key) {
-                connection.end(&mut self.context);
-                self.schedule_flush(key);
-            }
+            self.close_for_room(key);
         }
     }
 
@@ -39,8 +35,12 @@ impl EventLoop {
         }
         // Under overload, the connected clients get as much time as the last handshakes have taken.
         let Some(slice) = self.handshake_share.begin(self.context.load.level) else { return };
-        while self.has_place() {
-            self.make_room();
+        loop {
+            if !self.has_free_place() {
+                // The ClientHellos wait until a handshake ends, or has stalled for long enough.
+                let Some(stalled) = self.next_stalled() else { break };
+                self.close_for_room(stalled);
+            }
             // No further ClientHello waits.
             let Some(key) = self.hello_queue.next_to_answer(self.context.now.monotonic) else { break };
             self.answer_hello(key);
@@ -55,9 +55,10 @@ impl EventLoop {
         let Some(connection) = self.slab.at(key) else { return }; // The connection has ended while it waited.
         let cpu_before_us = thread_cpu_us();
         connection.read_hello(&mut self.context);
-        if connection.awaits_hello() {
-            // The queue of silent connections may have dropped this one while it waited.
-            self.handshake_queue.add(key, self.context.now.monotonic, &mut self.slab);
+        if connection.is_silent() {
+            self.silent.add(key, &mut self.slab, &self.context);
+        } else if connection.is_stalled() {
+            self.stalled.add(key, &mut self.slab, &self.context);
         } else if connection.is_in_handshake() {
             self.context.totals.hellos_answered += 1;
             self.context.totals.hello_cpu_us += thread_cpu_us() - cpu_before_us;
@@ -81,7 +82,11 @@ impl EventLoop {
             self.context.totals.accepted += 1;
             // The address has too many connections. The refusal is already counted.
             let Some(place) = self.context.receive_connection(socket.as_fd(), &service) else { continue };
-            self.make_room();
+            if self.slab.len() >= self.connections_max
+                && let Some(key) = self.next_to_replace()
+            {
+                self.close_for_room(key);
+            }
             let (epoll, context) = (&self.epoll, &mut self.context);
             let key = self.slab.insert(|key| {
                 let token = EventData::new_u64(key.to_u64());
@@ -90,36 +95,36 @@ impl EventLoop {
                 Connection::new(socket, key, service, place, context)
             });
             if let Some(key) = key {
-                self.handshake_queue.add(key, now, &mut self.slab);
+                self.silent.add(key, &mut self.slab, &self.context);
             }
         }
     }
 
-    /// Returns `true` if the loop can accept another connection.
+    /// Returns `true` if the loop can accept another connection, if need be in place of one that has not sent its ClientHello.
     fn has_room(&mut self) -> bool {
-        self.slab.len() < self.connections_max && !self.hello_queue.is_full() && self.has_place()
+        // A closed connection keeps its file descriptor until the end of the turn, so each turn replaces only one.
+        let has_descriptor = self.slab.len() < self.connections_max
+            || self.slab.len() == self.connections_max && self.next_to_replace().is_some();
+        has_descriptor && !self.hello_queue.is_full()
     }
 
-    /// Returns `true` if the loop is below its limit of concurrent TLS handshakes, or has a stalled handshake that
-    /// [`Self::make_room`] can close.
-    fn has_place(&mut self) -> bool {
-        self.has_free_place() || self.next_to_close().is_some()
+    fn next_to_replace(&mut self) -> Option<Key> {
+        self.silent.next_to_close(self.context.now.monotonic, &mut self.slab).or_else(|| self.next_stalled())
     }
 
-    /// A connection gives its place up while its ClientHello waits.
+    /// Returns `true` if the loop is below its limit of TLS handshakes. A connection takes no place while it is silent, or while
+    /// its ClientHello waits.
     fn has_free_place(&self) -> bool {
-        self.context.totals.handshakes_in_flight < (HANDSHAKES_IN_FLIGHT_MAX + self.hello_queue.len()) as u64
+        let without_place = self.context.silent_connections + self.hello_queue.len();
+        self.context.totals.handshakes_in_flight < (self.handshakes_max + without_place) as u64
     }
 
-    fn next_to_close(&mut self) -> Option<Key> {
-        self.handshake_queue.next_to_close(self.context.now.monotonic, &mut self.slab)
+    fn next_stalled(&mut self) -> Option<Key> {
+        self.stalled.next_to_close(self.context.now.monotonic, &mut self.slab)
     }
 
-    fn make_room(&mut self) {
-        if !self.has_free_place()
-            && let Some(key) = self.next_to_close()
-            && let Some(connection) = self.slab.at(key)
-        {
+    fn close_for_room(&mut self, key: Key) {
+        if let Some(connection) = self.slab.at(key) {
             connection.end(&mut self.context);
             self.schedule_flush(key);
         }

@@ -171,6 +171,7 @@ impl World {
             protocol: Arc::new(protocol),
             clock: clock.clone(),
             connections_max,
+            handshakes_max: 0,
             output_bytes_max,
             proxies: Arc::new(proxies),
             admission,

@@ -16,7 +16,7 @@ use crate::support::{Chat, iris, run};
 const APPLIED: &str = "settings are applied";
 
 fn started(folder: &tempfile::TempDir) -> (Configured, Site) {
-    let changes = [("segment_bytes = 16777216", "segment_bytes = 65536"), ("workers = 1", "workers = 2")];
+    let changes = [("segment_bytes = 16777216", "segment_bytes = 65536"), ("# workers = 1", "workers = 2")];
     let mut server = Configured::new(folder.path(), &changes);
     server.start();
     let site = Site::of(&server);

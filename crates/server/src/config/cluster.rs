@@ -173,7 +173,7 @@ impl Config {
             Some(_)
                 if role.has_core()
                     && self.storage.postgres.is_some()
-                    && usize::from(self.worker.workers) > DATABASE_WORKERS_MAX =>
+                    && usize::from(self.worker.workers_on_database()) > DATABASE_WORKERS_MAX =>
             {
                 bail!(
                     "a core on PostgreSQL has at most {DATABASE_WORKERS_MAX} workers: lower `workers` in [worker], and start more cores"

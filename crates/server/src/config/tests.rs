@@ -23,6 +23,26 @@ fn the_printed_configuration_is_the_default() {
 }
 
 #[test]
+fn sizes_follow_the_machine_unless_they_are_given_or_would_take_connections() {
+    let machine = iris_server_limits::Machine { processors: 16, memory_bytes: 32 << 30 };
+    let parse = |text: &str| Config::parse(text, Path::new("iris.toml")).unwrap();
+    let suitable = parse(DEFAULT).sizes(machine);
+    assert_eq!((suitable.workers, suitable.readers), (5, 32));
+    assert_eq!(suitable.memory, machine.memory_sizes(5, true));
+    assert_eq!(parse(&DEFAULT.replace("vnodes = 256", "vnodes = 2")).sizes(machine).workers, 2);
+
+    let given = DEFAULT.replace("# workers = 1", "workers = 2").replace("# readers = 4", "readers = 3");
+    let given = parse(&given.replace("# dirty_bytes = 88080384", "dirty_bytes = 9")).sizes(machine);
+    assert_eq!((given.workers, given.readers, given.memory.dirty_bytes), (2, 3, 9));
+    assert!(error(&DEFAULT.replace("# readers = 4", "readers = 0")).ends_with("readers: 1 to 128"));
+
+    let mut on_database = parse(DEFAULT);
+    on_database.storage.postgres =
+        toml::from_str("servers = ['db:5432']\ndatabase = 'iris'\nuser = 'iris'").ok();
+    assert_eq!(on_database.sizes(machine).workers, 1);
+}
+
+#[test]
 fn an_unknown_key_is_named_with_its_line_and_the_nearest_one() {
     let text = DEFAULT.replace("listen = \"0.0.0.0:7443\"", "lisen = \"0.0.0.0:7443\"");
     let line = text.lines().position(|line| line.starts_with("lisen")).unwrap() + 1;
@@ -82,12 +102,12 @@ fn proxies_are_addresses_and_networks() {
 
 #[test]
 fn a_value_out_of_bounds_is_named_with_its_line() {
-    let text = DEFAULT.replace("workers = 1", "workers = 0");
+    let text = DEFAULT.replace("# workers = 1", "workers = 0");
     let line = text.lines().position(|line| line.starts_with("workers")).unwrap() + 1;
     assert_eq!(error(&text), format!("iris.toml:{line}: workers: 1 to 16, and not more than vnodes"));
     let taken = |workers: u16| {
         Config::parse(
-            &DEFAULT.replace("workers = 1", &format!("workers = {workers}")),
+            &DEFAULT.replace("# workers = 1", &format!("workers = {workers}")),
             Path::new("iris.toml"),
         )
         .is_ok()

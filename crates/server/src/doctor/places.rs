@@ -67,7 +67,7 @@ impl Places {
             renews_certificate: config.renews_certificate(),
             name: crate::tls::certificate::expected_name(&config),
             backup: config.backup,
-            workers: config.worker.workers,
+            workers: config.worker.workers_on_database(),
             tls: config.tls,
             cluster: config.cluster,
             tokens: config.tokens,

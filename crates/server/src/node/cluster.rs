@@ -91,7 +91,7 @@ impl ClusterNode {
             clock: clock_of_the_core(),
             on_failure,
         };
-        let count = if config.is_member() { config.worker.workers } else { 1 };
+        let count = if config.is_member() { config.worker.workers_on_database() } else { 1 };
         let endpoints = match cluster.listen.filter(|_| config.role.has_core()) {
             Some(listen) => (0..count).map(|worker| Endpoint::open(&node, cluster, listen, worker)).collect(),
             None => Ok(Vec::new()),

@@ -15,6 +15,7 @@ use iris_types::traces::Tracer;
 
 use super::plain_web::PlainWeb;
 use crate::config::Config;
+use crate::machine::MACHINE;
 use crate::monitoring::health::Health;
 use crate::monitoring::overview::ServerOverview;
 use crate::storage::{Storage, accepts_unbound};
@@ -37,7 +38,7 @@ impl Inboxes {
 pub(super) fn inboxes(config: &Config) -> Result<Inboxes> {
     let loops = match config.server.event_loops {
         _ if !config.role.has_edge() => 0,
-        0 => std::thread::available_parallelism().map_or(1, usize::from),
+        0 => MACHINE.processors,
         loops => loops,
     };
     let loops = u16::try_from(loops).unwrap_or(u16::MAX);
@@ -125,6 +126,7 @@ impl<'a> EdgeNode<'a> {
             protocol: Arc::new(protocol),
             clock: Arc::new(SystemClock::new()),
             connections_max,
+            handshakes_max: MACHINE.handshakes(),
             output_bytes_max: iris_server_limits::ALL_OUTPUT_BYTES_MAX,
             proxies: Arc::new(config.proxies.clone().into()),
             admission: config.limits.admission(),

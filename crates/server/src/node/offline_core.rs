@@ -72,7 +72,7 @@ pub(crate) fn try_start(config: &Config, storage: &Storage) -> Result<()> {
 pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
     // One worker does it, because one of several could commit the events of another after its own last flush.
     let mut single = config.clone();
-    single.worker.workers = 1;
+    single.worker.workers = Some(1);
     runtime()?.block_on(async {
         finish_restore(config, storage).await?;
         OfflineCore::start(&single, storage, None).await?.drain().await
@@ -92,7 +92,7 @@ pub(crate) fn with_core<T>(
 fn with_one_worker(config: &Config, storage: &Storage) -> Result<Config> {
     let cell = Cell::read(&storage.engine())?.context("no server has run with these data yet")?;
     let mut single = config.clone();
-    single.worker.workers = 1;
+    single.worker.workers = Some(1);
     single.worker.vnodes = cell.vnodes.get();
     Ok(single)
 }

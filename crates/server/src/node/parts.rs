@@ -19,7 +19,8 @@ use super::cluster::ClusterNode;
 use super::process::clock_of_the_core;
 use super::regions::Regions;
 use crate::clock::Timekeeper;
-use crate::config::Config;
+use crate::config::{Config, Sizes};
+use crate::machine::MACHINE;
 use crate::storage::{Maintenance, Storage};
 use crate::upgrade::Gate;
 
@@ -33,9 +34,10 @@ pub(super) fn start_core(
     reports: mpsc::Sender<CoreEvent>,
     tracer: Option<&Tracer>,
 ) -> Result<Parts> {
-    let worker = &config.worker;
+    let sizes = config.sizes(*MACHINE);
+    log_sizes(sizes);
     if let Some(database) = storage.database() {
-        database.set_workers(worker.workers);
+        database.set_workers(sizes.workers);
     }
     let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
@@ -55,14 +57,15 @@ pub(super) fn start_core(
         anyhow::Ok(Core::start(CoreConfig {
             format: cell.format,
             vnodes: cell.vnodes,
-            workers: worker.workers,
+            workers: sizes.workers,
+            readers: sizes.readers,
             cells: config.cells(),
             to_cells: regions.as_ref().map(|regions| Arc::clone(&regions.to_cells)),
-            limits: worker_limits(config, storage, holding, log_tail_bytes_max),
+            limits: worker_limits(config, sizes, storage, holding, log_tail_bytes_max),
             engine: storage.engine(),
-            block_cache_bytes: worker.block_cache_bytes / count,
-            index_cache_bytes: worker.index_cache_bytes / count,
-            seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
+            block_cache_bytes: sizes.memory.block_cache_bytes / count,
+            index_cache_bytes: sizes.memory.index_cache_bytes / count,
+            seeds: (0..sizes.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
             clock: clock_of_the_core(),
             settled: clock.copy(),
             edges: edges.to_vec(),
@@ -90,19 +93,30 @@ pub(super) fn start_core(
     Ok(parts)
 }
 
+fn log_sizes(Sizes { workers, readers, memory }: Sizes) {
+    const MIB: usize = 1_024 * 1_024; // layout
+    tracing::info!(
+        "of {} processors and {} MiB, the core takes {workers} worker(s), twice {readers} readers, and up to {} MiB for tables and caches",
+        MACHINE.processors,
+        MACHINE.memory_bytes / MIB as u64,
+        memory.total_bytes(workers.into()) / MIB,
+    );
+}
+
 fn worker_limits(
     config: &Config,
+    Sizes { memory, .. }: Sizes,
     storage: &Storage,
     holding: Option<Holding>,
     log_tail_bytes_max: u64,
 ) -> WorkerLimits {
     let worker = &config.worker;
     WorkerLimits {
-        flush_bytes: worker.flush_bytes,
+        flush_bytes: memory.flush_bytes,
         flush_interval_ms: worker.flush_interval_ms,
-        dirty_bytes_max: worker.dirty_bytes,
-        log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
-        state_cache_bytes: worker.state_cache_bytes,
+        dirty_bytes_max: memory.dirty_bytes,
+        log_tail_bytes_max: memory.log_tail_bytes.min(log_tail_bytes_max),
+        state_cache_bytes: memory.state_cache_bytes,
         linger_ms: worker.linger_ms,
         critical_direct_conversations: worker.critical_direct_conversations,
         refuses_unknown_users: config.users.refuse_unknown,

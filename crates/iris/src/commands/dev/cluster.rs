@@ -78,7 +78,7 @@ impl DevCluster {
         print_line!("Starting three PostgreSQL servers and {cores} cores in {}", directory(files).display());
         let names: Vec<String> = (1..=cores).map(|number| format!("core-{number}")).collect();
         // Each core keeps its port, so that the edge finds the cluster again even if all of them are killed.
-        let reserve = |_| Ok(ports::reserve(config.worker.workers)?.to_string());
+        let reserve = |_| Ok(ports::reserve(config.worker.workers_on_database())?.to_string());
         let addresses: Vec<String> = names.iter().map(reserve).collect::<Result<_>>()?;
         let overrides = overrides_of_cores(overrides)?;
         for (name, address) in names.iter().zip(&addresses) {

@@ -37,7 +37,7 @@ pub(super) struct DevEdge {
 pub(super) fn start_all(files: &DevFiles, count: u8, config: &mut Config) -> Result<Vec<DevEdge>> {
     renew_authority(files)?;
     issue_certificate(files, "all", SERVER)?;
-    let core = ports::reserve(config.worker.workers)?;
+    let core = ports::reserve(config.worker.workers_on_database())?;
     let mut section = node_section(files, SERVER);
     section.listen = Some(core);
     config.cluster = Some(section);

@@ -74,7 +74,7 @@ impl DevRegions {
             sockets.iter().map(TcpListener::local_addr).collect::<Result<Vec<_>, _>>()
         };
         let reserve = |count| names.iter().map(|_| ports::reserve(count)).collect::<Result<Vec<_>>>();
-        let cores = reserve(config.worker.workers)?;
+        let cores = reserve(config.worker.workers_on_database())?;
         let pages = reserve(1)?;
         let regions = |cores: &[SocketAddr]| {
             let region = |(name, address): (&String, &SocketAddr)| Region {
