@@ -10,8 +10,10 @@ use std::time::Duration;
 
 use iris_link::ToCore;
 use iris_link::overload::{Intake, Ticket};
+use iris_server_limits::WAKE_SLACK_MS;
 use iris_types::Monotonic;
 use iris_types::load::Level;
+use iris_types::request::Request;
 
 /// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
 /// out: calls to the storage engine, answers and pushes.
@@ -38,6 +40,8 @@ struct State<T> {
     is_level_forced: bool,
     /// `true` while the reader waits and nobody has woken it. Only then a sender makes the system call that wakes it.
     is_asleep: bool,
+    /// `true` if that wait ends within [`WAKE_SLACK_MS`] by itself.
+    wakes_soon: bool,
     closed: bool,
 }
 
@@ -52,6 +56,7 @@ impl<T> Mailbox<T> {
             internal: VecDeque::new(),
             is_level_forced: false,
             is_asleep: false,
+            wakes_soon: false,
             closed: false,
         };
         Self { state: Mutex::new(state), arrived: Condvar::new() }
@@ -64,6 +69,7 @@ impl<T> Mailbox<T> {
             return;
         }
         let mut state = self.lock();
+        let may_wait = state.wakes_soon && batch.iter().all(|message| is_patient(message.borrow()));
         let mut refused = Vec::new();
         for message in batch.drain(..) {
             let content: &ToCore = message.borrow();
@@ -75,7 +81,9 @@ impl<T> Mailbox<T> {
                 refused.push(message);
             }
         }
-        self.wake(state);
+        if !may_wait {
+            self.wake(state);
+        }
         batch.append(&mut refused);
     }
 
@@ -112,6 +120,7 @@ impl<T> Mailbox<T> {
         let has_any = !state.internal.is_empty() || (requests.is_some() && state.intake.waiting() > 0);
         if !has_any && !state.is_level_forced && !state.closed && time_left != Some(Duration::ZERO) {
             state.is_asleep = true;
+            state.wakes_soon = time_left.is_some_and(|left| left <= Duration::from_millis(WAKE_SLACK_MS));
             state = match time_left {
                 Some(time_left) => {
                     let waited = self.arrived.wait_timeout(state, time_left);
@@ -162,6 +171,11 @@ impl<T> Mailbox<T> {
     fn lock(&self) -> MutexGuard<'_, State<T>> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Returns `true` for a request that the worker only notes for a timer.
+const fn is_patient(message: &ToCore) -> bool {
+    matches!(message, ToCore::Request { request: Request::Acknowledge { .. } | Request::MarkRead(_), .. })
 }
 
 /// Returns the greatest number of requests for the next turn. Long turns cost less per request, but nothing interrupts the
@@ -233,6 +247,25 @@ mod tests {
         mailbox.take(&mut internal, None, Some(Duration::ZERO));
         assert_eq!(internal.len(), 1);
         assert_eq!(taken(&mailbox), [vec![], vec![1, 2]]);
+    }
+
+    #[test]
+    fn only_an_acknowledgement_lets_a_reader_sleep_and_only_one_that_wakes_soon() {
+        let wakes = |wakes_soon, request| {
+            let mailbox = Mailbox::<ToCore>::new();
+            mailbox.lock().is_asleep = true;
+            mailbox.lock().wakes_soon = wakes_soon;
+            let user = UserId::new("anna").unwrap();
+            let device = iris_types::DeviceId::new("phone").unwrap();
+            let id = iris_types::request::RequestId(1);
+            let message = ToCore::Request { session: session(1), user, device, id, request, is_bulk: false };
+            mailbox.push_requests(&mut vec![message], NOW);
+            !mailbox.lock().is_asleep
+        };
+        let acknowledge = Request::Acknowledge { up_to: iris_types::Offset(1) };
+        assert!(!wakes(true, acknowledge.clone()));
+        assert!(wakes(false, acknowledge));
+        assert!(wakes(true, Request::ListDevices));
     }
 
     #[test]

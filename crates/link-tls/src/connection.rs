@@ -22,7 +22,6 @@ use tokio_rustls::{LazyConfigAcceptor, TlsConnector, TlsStream};
 use crate::identity::{ALPN_OF_JOINS, ALPN_OF_LINKS, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS, Identity};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
-use crate::write_pace::WritePace;
 
 pub(crate) type Stream = TlsStream<TcpStream>;
 
@@ -224,7 +223,7 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
     let (mut reader, mut writer) = tokio::io::split(stream);
     let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
     let mut timer = std::pin::pin!(sleep(Duration::ZERO));
-    let (mut timer_at, mut pace) = (Monotonic(0), WritePace::default());
+    let mut timer_at = Monotonic(0);
     // This end greets before it reads, so that both ends can log why they refuse each other.
     let mut has_greeted = false;
     loop {
@@ -235,12 +234,11 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
         if let Err(error) = check_present(&node.identity, other.as_ref()) {
             return error;
         }
-        let pause_end = pace.pause_end(now);
-        if output.bytes.is_empty() && pause_end.is_none() {
+        // A write takes all that has gathered during the one before, so a busy link writes larger pieces by itself.
+        if output.bytes.is_empty() {
             end.transmit(&mut output.bytes, now);
-            pace.count(output.bytes.len(), now);
         }
-        let deadline = pause_end.unwrap_or_else(|| end.deadline());
+        let deadline = end.deadline();
         // Traffic moves the deadline further away all the time. A timer that ends too early does no harm.
         if timer.is_elapsed() || deadline < timer_at {
             timer_at = deadline;
@@ -256,7 +254,7 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
                 has_greeted = true;
                 written.map_err(PeerError::from)
             }
-            () = wake.notified(), if pause_end.is_none() => Ok(()),
+            () = wake.notified() => Ok(()),
             () = &mut timer => Ok(()),
         };
         if let Err(error) = step {

@@ -29,7 +29,6 @@ mod node;
 mod question;
 mod question_listener;
 mod versions;
-mod write_pace;
 
 pub use cell_links::CellLinks;
 pub use core_listener::{CoreListener, CoreListenerConfig};

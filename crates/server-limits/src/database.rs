@@ -32,11 +32,6 @@ pub const DATABASE_KEPT_BYTES_MAX: usize = 8 * 1_024 * 1_024;
 pub const SNAPSHOT_MS_MAX: u64 = 60_000;
 /// Bytes of runs that a backup may still lack when it takes its snapshot.
 pub const SNAPSHOT_RUN_BYTES: u64 = 32 * 1_024 * 1_024;
-/// Size in bytes from which a chunk that is appended to a database shows that the worker is busy: about eight messages.
-pub const DATABASE_BUSY_CHUNK_BYTES: usize = 4 * 1_024;
-/// Least time in milliseconds between two appends of a busy worker to a database. A commit costs the three servers
-/// about as much processor time as thirty messages.
-pub const DATABASE_APPEND_INTERVAL_MS: u64 = 35;
 /// Bytes of memory tables that one flush writes to a database, unless flushing is urgent.
 pub const DATABASE_FLUSH_BYTES: usize = 1_024 * 1_024;
 /// Bytes that the merges of one call read from a database, unless a single merge is larger.

@@ -20,13 +20,6 @@ pub const REGISTRATION_MS_MAX: u64 = 1_000;
 /// Maximum size in bytes of a frame on a link between two processes. The largest are lists of vnodes, and pages of
 /// inboxes.
 pub const LINK_FRAME_BYTES_MAX: usize = 2 * 1_024 * 1_024;
-/// Milliseconds between two small writes to a link under load. Each write wakes threads in two processes, which costs
-/// more than several messages.
-pub const LINK_WRITE_INTERVAL_MS: u64 = 8;
-/// Number of small writes to a link that may follow each other without [`LINK_WRITE_INTERVAL_MS`] between them.
-pub const LINK_WRITE_BURST: u64 = 16;
-/// Size in bytes from which a write to a link is large enough that the next one does not wait.
-pub const LINK_LARGE_WRITE_BYTES: usize = 32 * 1_024;
 /// Bytes of messages that one end of a link may send before the other end has processed them.
 pub const LINK_WINDOW_BYTES: usize = 8 * 1_024 * 1_024;
 /// Size in bytes below which the window of an edge's link does not shrink, however many edges share a core.

@@ -90,6 +90,9 @@ pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: 
 /// Runs an effect once the chunk is committed, or immediately if it is committed already.
 #[inline]
 pub(crate) fn after_commit(cx: &mut Context, chunk: ChunkNumber, effect: Effect) {
+    if chunk >= cx.log.open_chunk_number() {
+        cx.log.cadence.note_work(cx.clocks.mono);
+    }
     match cx.log.effects_after(chunk) {
         Some(effects) => effects.push(effect),
         None => run_soon(cx, effect),

@@ -88,6 +88,8 @@ pub struct WorkerLimits {
     pub gathered_bytes_max: usize,
     /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
+    /// Longest time in milliseconds for which receipts, cursors and confirms wait for a commit that something else needs.
+    pub ride_ms: u64,
     pub pacing: Pacing,
     /// Milliseconds after which an unfinished append counts as a stall of the storage. `None` for a database, during
     /// whose fail-over requests wait instead of being refused.
@@ -164,6 +166,7 @@ impl Default for WorkerLimits {
             chunk_bytes_max: CHUNK_BYTES_MAX,
             gathered_bytes_max: UNCOMMITTED_BYTES_MAX,
             linger_ms: 0,
+            ride_ms: 0,
             pacing: Pacing::FILES,
             append_stall_ms: None,
             flush_bytes: FLUSH_BYTES,

@@ -1,18 +1,18 @@
 //! Pacing: how a worker divides its writes to the engine over time.
 //!
 //! A database sends all writes to its standbys in one stream, so a commit of messages waits behind every run that was
-//! written before it. Each commit also costs three servers a sync. So a worker on a database writes runs in small
-//! pieces with pauses between them, and appends larger chunks less often. Files need neither, but merges at full speed
+//! written before it. So a worker on a database writes runs in small pieces with pauses between them.
+//! Files do not need that, but merges at full speed
 //! delay the reads of the same disk. So while clients write, merges on files keep step with the log.
 //!
 //! All vnodes fill at the same rate, so their flushes and merges become due together. Pauses are therefore long at first,
 //! and shrink as the work falls behind. This spreads such a wave over the time until the next one.
 
 use iris_server_limits::{
-    BUSY_LOG_BYTES_PER_SECOND, DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES,
-    DATABASE_CACHED_RUN_BYTES_MAX, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR,
-    FLUSH_CYCLE_BYTES_MAX, LARGE_DECISION_BYTES, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS,
-    MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
+    APPEND_INTERVAL_IN_COMMITS, BUSY_CHUNK_BYTES, BUSY_LOG_BYTES_PER_SECOND, DATABASE_CACHED_RUN_BYTES_MAX,
+    DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR, FLUSH_CYCLE_BYTES_MAX,
+    LARGE_DECISION_BYTES, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS, MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX,
+    MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
 };
 use iris_types::Monotonic;
 
@@ -21,9 +21,9 @@ use iris_types::Monotonic;
 pub struct Pacing {
     /// Size in bytes from which a chunk shows that many requests arrive at the same time.
     pub busy_chunk_bytes: usize,
-    /// Least number of milliseconds from the append of such a chunk to the next append, unless the next chunk is full.
-    /// After a smaller chunk nothing waits, so a server with little load answers at once.
-    pub append_interval_ms: u64,
+    /// Least time from the append of such a chunk to the next append, as a multiple of the time that commits take. A full chunk
+    /// does not wait. After a smaller chunk nothing waits, so a server with little load answers at once.
+    pub append_interval_in_commits: u64,
     /// A decision is large if its new rows take at least this many bytes. It may then wait for memory or for a later chunk.
     pub large_decision_bytes: usize,
     /// Bytes of rows from large decisions, such as messages to large groups, after which further ones wait for the next chunk.
@@ -82,8 +82,8 @@ impl Progress {
 impl Pacing {
     /// Large writes, because creating and syncing a file costs more than writing it.
     pub const FILES: Self = Self {
-        busy_chunk_bytes: usize::MAX,
-        append_interval_ms: 0,
+        busy_chunk_bytes: BUSY_CHUNK_BYTES,
+        append_interval_in_commits: APPEND_INTERVAL_IN_COMMITS,
         large_decision_bytes: LARGE_DECISION_BYTES,
         large_rows_per_chunk_bytes: LARGE_ROWS_PER_CHUNK_BYTES,
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
@@ -93,18 +93,26 @@ impl Pacing {
         cached_run_bytes_max: 0,
     };
 
-    /// Small writes of runs with pauses, and few appends under load.
+    /// Small writes of runs with pauses.
     pub const DATABASE: Self = Self {
-        busy_chunk_bytes: DATABASE_BUSY_CHUNK_BYTES,
-        append_interval_ms: DATABASE_APPEND_INTERVAL_MS,
-        large_decision_bytes: LARGE_DECISION_BYTES,
-        large_rows_per_chunk_bytes: LARGE_ROWS_PER_CHUNK_BYTES,
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,
         pause_factor: DATABASE_PAUSE_FACTOR,
         merged_per_logged_byte: None,
         cached_run_bytes_max: DATABASE_CACHED_RUN_BYTES_MAX,
+        ..Self::FILES
     };
+
+    /// Returns the pacing for each of several workers that share a disk. When all are busy, they commit together as often as one
+    /// would alone.
+    #[must_use]
+    pub const fn shared_by(self, workers: u16) -> Self {
+        Self {
+            busy_chunk_bytes: self.busy_chunk_bytes * workers as usize,
+            append_interval_in_commits: self.append_interval_in_commits * workers as u64,
+            ..self
+        }
+    }
 
     /// Returns the end of the pause after a flush or a call of merges that began at `began` and has ended `now`.
     pub(crate) fn pause_end(&self, began: Monotonic, now: Monotonic, backlog: Backlog) -> Monotonic {
@@ -136,11 +144,6 @@ impl Pacing {
                 }
             }
         }
-    }
-
-    /// Returns the earliest time for the next append, after a chunk of `bytes` whose append begins `now`.
-    pub(crate) const fn next_append(&self, bytes: usize, now: Monotonic) -> Monotonic {
-        if bytes >= self.busy_chunk_bytes { now.plus_millis(self.append_interval_ms) } else { now }
     }
 }
 

@@ -7,6 +7,7 @@ mod defect_tests;
 use std::collections::BTreeSet;
 use std::vec::Drain;
 
+use iris_server_limits::WAKE_SLACK_MS;
 use iris_store::StoreError;
 use iris_types::traces::{Sampler, Span};
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
@@ -32,6 +33,7 @@ use crate::input::Input;
 use crate::lifecycle::Phase;
 use crate::loading::reads::issue_loads;
 use crate::loading::warm_up::warmed_up;
+use crate::log::cadence::ride_along_if;
 use crate::log::commit::{appended, resolved, retry_doubt, set_read_only, start_chunk};
 use crate::log::copies::{ask_for_copies, copies_awaited};
 use crate::memory::eviction::evict;
@@ -224,28 +226,29 @@ impl Worker {
     /// input. Returns `None` if the worker has no timer running.
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
-        let deadlines =
-            [
-                self.cx.log.deadline(&self.cx.config.limits),
-                self.cx.log.guarantees.deadline(),
-                // When the log is full, acknowledgements wait for the next commit, which begins a turn.
-                self.cx.delivery.due_acks.deadline().filter(|_| !self.cx.log.is_full(&self.cx.config.limits)),
-                self.cx.delivery.group_receipts.deadline().filter(|_| {
-                    self.cx.lifecycle.is_serving() && !self.cx.log.is_full(&self.cx.config.limits)
-                }),
-                self.cx.presence_queries.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.cx.referring_pages.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.cx.admission.send_quotas.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.cx.uploads.deadline(),
-                self.cx.delivery.streams.deadline(self.cx.clocks.mono),
-                self.storage.flush_deadline(&self.cx),
-                self.storage.merging.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.storage.publishing.deadline(),
-                self.moves.deadline(),
-                self.cx.regions.home_moves.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.cx.relays.deadline().filter(|_| self.cx.lifecycle.is_serving()),
-                self.membership.as_ref().and_then(|membership| membership.deadline()),
-            ];
+        let slack_ms = self.cx.config.limits.ride_ms.clamp(1, WAKE_SLACK_MS);
+        let with_slack = |at: Option<Monotonic>| at.map(|at| Monotonic(at.0.next_multiple_of(slack_ms)));
+        let deadlines = [
+            self.cx.log.deadline(&self.cx.config.limits),
+            self.cx.log.guarantees.deadline(),
+            // When the log is full, acknowledgements wait for the next commit, which begins a turn.
+            with_slack(self.cx.delivery.due_acks.deadline())
+                .filter(|_| !self.cx.log.is_full(&self.cx.config.limits)),
+            with_slack(self.cx.delivery.group_receipts.deadline())
+                .filter(|_| self.cx.lifecycle.is_serving() && !self.cx.log.is_full(&self.cx.config.limits)),
+            with_slack(self.cx.presence_queries.deadline()).filter(|_| self.cx.lifecycle.is_serving()),
+            self.cx.referring_pages.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+            self.cx.admission.send_quotas.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+            self.cx.uploads.deadline(),
+            self.cx.delivery.streams.deadline(self.cx.clocks.mono),
+            self.storage.flush_deadline(&self.cx),
+            self.storage.merging.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+            self.storage.publishing.deadline(),
+            self.moves.deadline(),
+            self.cx.regions.home_moves.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+            self.cx.relays.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+            self.membership.as_ref().and_then(|membership| membership.deadline()),
+        ];
         if self.cx.lifecycle.is_stopped() { None } else { deadlines.into_iter().flatten().min() }
     }
 
@@ -267,12 +270,12 @@ impl Worker {
         if cx.lifecycle.is_serving() {
             apply_waiting_forwards(vnodes, cx);
         }
-        run_due_acks(vnodes, cx);
+        ride_along_if(true, cx, |cx| run_due_acks(vnodes, cx));
         if cx.lifecycle.is_serving() {
             deliver_readable(vnodes, cx);
             resume_receipts(vnodes, cx);
             load_unsent_receipts(vnodes, cx);
-            send_group_receipts(vnodes, cx);
+            ride_along_if(true, cx, |cx| send_group_receipts(vnodes, cx));
             maintain_presence(vnodes, cx);
             answer_late_pages(vnodes, cx);
             read_held_messages(vnodes, cx);

@@ -147,6 +147,7 @@ impl Server {
             waits_for_recipient: options.waits_for_recipient,
             body_copies_bytes_max: options.body_copies_bytes_max,
             acknowledge_interval_ms: options.acknowledge_interval_ms,
+            ride_ms: options.acknowledge_interval_ms,
             settling_ms: SETTLING_MS,
             critical_direct_conversations: options.critical_directs,
             refuses_unknown_users: options.refuses_unknown,

@@ -144,6 +144,21 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         ],
     },
     Measurement {
+        name: "full-cluster",
+        is_short: false,
+        rounds: 5,
+        runs: &[
+            ("new", "cluster --rate 60000 --connections 200 --seconds 5"),
+            ("old", "cluster --rate 60000 --connections 200 --seconds 5 --iris PREVIOUS"),
+        ],
+        figures: &[Figure {
+            requirement: "NFR-5",
+            what: "messages a second of a saturated cluster, against the last release",
+            formula: Ratio("new.acked_per_second", "old.acked_per_second"),
+            bound: AtLeast(0.9),
+        }],
+    },
+    Measurement {
         name: "workers",
         is_short: false,
         rounds: 5,
@@ -247,6 +262,29 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
             formula: Value("run.at.5x.goodput_ratio"),
             bound: AtLeast(0.8),
         }],
+    },
+    Measurement {
+        name: "edge-apart",
+        is_short: false,
+        rounds: 1,
+        runs: &[
+            ("slow", "with --edge-apart overload --spawn --seconds 15 --run-percent 20"),
+            ("slowest", "with --edge-apart overload --spawn --seconds 15 --run-percent 5"),
+        ],
+        figures: &[
+            Figure {
+                requirement: "ARC-8",
+                what: "goodput of an edge apart at five times the capacity",
+                formula: Value("slow.at.5x.goodput_ratio"),
+                bound: AtLeast(0.8),
+            },
+            Figure {
+                requirement: "ARC-8",
+                what: "the same with a core that is four times slower",
+                formula: Value("slowest.at.5x.goodput_ratio"),
+                bound: AtLeast(0.8),
+            },
+        ],
     },
     Measurement {
         name: "hot-recipient",

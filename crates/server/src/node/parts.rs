@@ -105,7 +105,7 @@ fn log_sizes(Sizes { workers, readers, memory }: Sizes) {
 
 fn worker_limits(
     config: &Config,
-    Sizes { memory, .. }: Sizes,
+    Sizes { workers, memory, .. }: Sizes,
     storage: &Storage,
     holding: Option<Holding>,
     log_tail_bytes_max: u64,
@@ -118,6 +118,7 @@ fn worker_limits(
         log_tail_bytes_max: memory.log_tail_bytes.min(log_tail_bytes_max),
         state_cache_bytes: memory.state_cache_bytes,
         linger_ms: worker.linger_ms,
+        ride_ms: iris_server_limits::RIDE_MS_MAX,
         critical_direct_conversations: worker.critical_direct_conversations,
         refuses_unknown_users: config.users.refuse_unknown,
         requires_encryption: config.encryption.required,
@@ -126,7 +127,7 @@ fn worker_limits(
         file_quota: config.limits.file_quota(),
         first_keys: holding.and(Some(first_keys::of_held_secret)),
         holding: holding.unwrap_or(Holding::DIRECT),
-        pacing: storage.pacing(),
+        pacing: storage.pacing().shared_by(if storage.local().is_some() { workers } else { 1 }),
         append_stall_ms: storage.local().map(|_| APPEND_STALL_MS),
         group_members_max: config.limits.group_members as usize,
         messages: config.limits.messages(),

@@ -1,6 +1,6 @@
 //! Applies the forwards of a stream in order, each when all state that it needs is loaded.
 
-use iris_types::{Position, UserId, VnodeId};
+use iris_types::{InboxItem, Position, UserId, VnodeId};
 use iris_vnode::{Event, Forward};
 
 use crate::commands::Waiter;
@@ -11,6 +11,7 @@ use crate::delivery::parked::{drop_forward, park_unreadable};
 use crate::delivery::streams::{confirm_watermark, set_watermark};
 use crate::loading::user_conversations::wait_for_user_conversation;
 use crate::loading::users::wait_for_user;
+use crate::log::cadence::ride_along_if;
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::arrivals::{missing_for_twin, spread};
@@ -64,6 +65,7 @@ pub(crate) fn apply_ready_forwards(
         if !matches!(missing, MissingState::Nothing) {
             return wait_for(vnodes, cx, missing, (source, destination), &forward);
         }
+        let rides = is_receipt(&forward);
         let forward = match (forward, twin) {
             (Forward::Send { send, .. }, Some(stream)) if is_outdated(vnodes, stream, position, &send) => {
                 Applied::Outdated
@@ -76,8 +78,16 @@ pub(crate) fn apply_ready_forwards(
             }
             (forward, _) => Applied::Delivered(forward),
         };
-        apply_forward(vnodes, cx, forward, source, destination, position);
+        ride_along_if(rides, cx, |cx| apply_forward(vnodes, cx, forward, source, destination, position));
     }
+}
+
+const fn is_receipt(forward: &Forward) -> bool {
+    matches!(
+        forward,
+        Forward::ReceiptMarkers { .. }
+            | Forward::Entry { item: InboxItem::Receipt(_) | InboxItem::GroupReceipt(_), .. }
+    )
 }
 
 /// Returns `true` for receipt markers that this vnode has to apply or to pass on.

@@ -11,6 +11,7 @@ use crate::answers::after_commit;
 use crate::commands::{ConversationCommand, QueuedCommand};
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
+use crate::log::cadence::ride_along_if;
 use crate::log::commit::commit;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
@@ -388,7 +389,9 @@ pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm)
     } else {
         cx.delivery.streams.unconfirmed.remove(&(source, destination));
     }
-    commit(vnodes, cx, source, Event::Stream { destination, last, confirmed }, None);
+    ride_along_if(true, cx, |cx| {
+        commit(vnodes, cx, source, Event::Stream { destination, last, confirmed }, None)
+    });
 }
 
 impl Vnodes {

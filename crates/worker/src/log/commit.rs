@@ -71,7 +71,7 @@ pub(crate) fn commit_borrowed(
     for position in positions {
         contents.positions.push(position);
     }
-    cx.log.since.get_or_insert(mono);
+    cx.log.cadence.note_work(mono);
 }
 
 pub(crate) fn appended(vnodes: &mut Vnodes, cx: &mut Context, outcome: Appended) {
@@ -109,6 +109,7 @@ fn committed(vnodes: &mut Vnodes, cx: &mut Context) {
     cx.log.position = chunk.at;
     cx.log.committed = chunk.number;
     cx.log.last_commit = cx.clocks.mono;
+    cx.log.cadence.committed(chunk.bytes.len(), chunk.appended_at, cx.clocks.mono, &cx.config.limits);
     cx.spans.note_commit(chunk.number, cx.clocks.now);
     // A chunk takes at least one block on disk.
     cx.log.bytes += chunk.bytes.len().max(CHUNK_BYTES_MIN) as u64;
@@ -151,17 +152,16 @@ fn apply(vnodes: &mut Vnodes, cx: &mut Context, contents: &ChunkContents) {
 /// Appends the next chunk if none is in flight and there is something to commit.
 pub(crate) fn start_chunk(cx: &mut Context) {
     let lingers = cx.log.queued.is_empty()
-        && cx.log.append_due(&cx.config.limits).is_some_and(|due| cx.clocks.mono < due);
+        && cx.log.cadence.append_due(&cx.config.limits).is_some_and(|due| cx.clocks.mono < due);
     if cx.log.in_flight.is_some() || !cx.log.has_next() || lingers || !cx.lifecycle.has_log {
         return;
     }
     let Some(at) = cx.log.position.next() else {
         return cx.defect("a log without a next position");
     };
-    let Chunk { number, writer, contents, .. } = cx.log.next_chunk();
+    let Chunk { number, writer, contents, .. } = cx.log.next_chunk(cx.clocks.mono, &cx.config.limits);
     let id = cx.names.chunk();
     let bytes = writer.finish();
-    cx.log.next_append = cx.config.limits.pacing.next_append(bytes.len(), cx.clocks.mono);
     cx.statistics.chunks += 1;
     cx.statistics.chunk_bytes += bytes.len() as u64;
     let appended_at = cx.clocks.mono;

@@ -10,6 +10,7 @@ use iris_vnode::events::VnodeChange;
 use iris_vnode::{ChunkNumber, ChunkWriter};
 
 use crate::config::WorkerLimits;
+use crate::log::cadence::Cadence;
 use crate::log::guarantees::Guarantees;
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::tasks::Effect;
@@ -39,11 +40,7 @@ pub(crate) struct CommitLog {
     pub(super) last_bytes: usize,
     /// Empty vectors of an earlier chunk, kept so that the next chunk need not allocate new ones.
     spare: ChunkContents,
-    /// Time since which the open chunk has been waiting to be appended: since its first event, or since `force` was
-    /// called. `None` if neither has happened.
-    pub(super) since: Option<Monotonic>,
-    /// Earliest time at which a chunk that is not full is appended: see [`crate::Pacing::append_interval_ms`].
-    pub(super) next_append: Monotonic,
+    pub(crate) cadence: Cadence,
     /// `true` if the next chunk has to be appended even without events, because its commit proves that the log is not
     /// sealed.
     forced: bool,
@@ -149,8 +146,7 @@ impl CommitLog {
             last_commit: Monotonic::ZERO,
             last_bytes: 0,
             spare: ChunkContents::default(),
-            since: None,
-            next_append: Monotonic::ZERO,
+            cadence: Cadence::default(),
             forced: false,
             critical_reads: 0,
             guarantees: Guarantees::default(),
@@ -222,7 +218,7 @@ impl CommitLog {
     /// Requests an append of the open chunk even without events, because its commit proves that the log is not sealed.
     pub(crate) fn force(&mut self, mono: Monotonic) {
         self.forced = true;
-        self.since.get_or_insert(mono);
+        self.cadence.hurry(mono);
     }
 
     /// Returns `true` if a chunk waits to be appended.
@@ -234,11 +230,11 @@ impl CommitLog {
     }
 
     /// Removes and returns the chunk to append next: the oldest full chunk or, if there is none, the open chunk.
-    pub(super) fn next_chunk(&mut self) -> Chunk {
+    pub(super) fn next_chunk(&mut self, now: Monotonic, limits: &WorkerLimits) -> Chunk {
         let chunk = match self.queued.pop_front() {
             Some(full) => full,
             None => {
-                self.since = None;
+                self.cadence.close_chunk(now, limits);
                 self.forced = false;
                 self.critical_reads = 0;
                 self.replace_open()
@@ -265,12 +261,7 @@ impl CommitLog {
         match self.in_flight.as_ref().map(|chunk| chunk.doubt) {
             Some(InDoubt::Repeat(at) | InDoubt::Resolve(at)) => Some(at),
             Some(InDoubt::Asking) => None,
-            None => self.append_due(limits).filter(|_| self.has_next()),
+            None => self.cadence.append_due(limits).filter(|_| self.has_next()),
         }
-    }
-
-    /// Returns the time from which on the open chunk is appended although it is not full. `None` if it is empty.
-    pub(super) fn append_due(&self, limits: &WorkerLimits) -> Option<Monotonic> {
-        Some(self.since?.plus_millis(limits.linger_ms).max(self.next_append))
     }
 }

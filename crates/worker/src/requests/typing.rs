@@ -106,8 +106,8 @@ pub(crate) fn show_typing(vnodes: &mut Vnodes, cx: &mut Context, to: &[UserId], 
         let sees = |user: &CachedUser| {
             !user.sessions.is_empty() && user.state.as_ref().is_some_and(|state| state.settings.typing)
         };
-        let direct = ConversationId::direct(user, &typing.user);
         if vnodes.users.get(slot).is_some_and(sees)
+            && let direct = ConversationId::direct(user, &typing.user)
             && ensure_user_conversation(vnodes, cx, slot, direct)
             && let Some(user) = vnodes.users.get(slot)
             && !user.conversations.get(&direct).is_some_and(|known| known.state.flags.has(Flags::BLOCKED))

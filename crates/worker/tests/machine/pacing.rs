@@ -1,9 +1,11 @@
 //! Pacing of appends, flushes and merges.
 
+use iris_server_limits::RIDE_MS_MAX;
 use iris_server_limits::{MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
 use iris_store::StoreError;
 use iris_store::memory::Operation;
 use iris_types::{BlockRef, ErrorCode, RunName};
+use iris_types::{InboxItem, Seq};
 use iris_worker::{CallQueue, Input, Pacing, WorkerLimits};
 
 use crate::world::*;
@@ -47,21 +49,31 @@ fn stop_flushes_everything_at_once_during_a_pause() {
 }
 
 #[test]
-fn append_waits_only_after_a_large_chunk() {
-    let mut world = World::new(1, WorkerLimits { pacing: Pacing::DATABASE, ..WorkerLimits::default() });
-    let send = |world: &mut World, text: &str| {
-        world.answers.clear();
-        let send = message(world.id(), "bob", text);
-        world.begin("alice", send);
-        world.run();
-        world.answers.len()
+fn receipts_between_workers_need_no_commits_of_their_own_while_messages_flow() {
+    let commits = |ride_ms| {
+        let mut world = World::new(4, WorkerLimits { ride_ms, ..WorkerLimits::default() });
+        let pairs = Vec::from_iter((0..20).map(|number| (format!("alice{number}"), format!("bob{number}"))));
+        pairs.iter().flat_map(|(from, to)| [from, to]).for_each(|name| _ = world.attach(name));
+        let chunks =
+            |world: &World| world.workers.iter().map(|worker| worker.statistics().chunks).sum::<u64>();
+        let before = chunks(&world);
+        for round in 1..=10 {
+            for (from, to) in &pairs {
+                world.send(from, to, "hello");
+                world.acknowledge(to, round);
+                world.pass(50);
+            }
+        }
+        // A receipt takes three commits, each of which may wait.
+        (0..20).for_each(|_| world.pass(RIDE_MS_MAX));
+        let is_last =
+            |item: &InboxItem| matches!(item, InboxItem::Receipt(it) if it.marks.delivered == Seq(10));
+        assert_eq!(world.pushes.iter().filter(|(_, entry)| is_last(&entry.item)).count(), pairs.len());
+        chunks(&world) - before
     };
-    assert_eq!(send(&mut world, "small"), 1);
-    assert_eq!(send(&mut world, &"x".repeat(Pacing::DATABASE.busy_chunk_bytes)), 1);
-    assert_eq!(send(&mut world, "waits"), 0);
-    world.pass(Pacing::DATABASE.append_interval_ms);
-    assert_eq!(world.answers.len(), 1);
-    assert_eq!(send(&mut world, "small again"), 1);
+    let alone = commits(0);
+    let riding = commits(RIDE_MS_MAX);
+    assert!(3 * riding < 2 * alone, "{riding} commits instead of {alone}");
 }
 
 /// Returns `true` if a worker has read a block from the engine while it flushed and merged a few small runs.

@@ -197,6 +197,8 @@ fn many_marks_at_once_fit_into_chunks() {
         world.pass(300);
     }
     world.release();
+    // After so slow a commit, the last chunk waits.
+    world.pass(iris_server_limits::APPEND_INTERVAL_MS_MAX);
     assert!(marks.iter().all(|id| world.answer(*id) == Some(Answer::Done)));
     let chunks = world.statistics(|one| one.chunks) - before.0;
     let bytes = world.statistics(|one| one.chunk_bytes) - before.1;
