@@ -49,8 +49,8 @@ pub(crate) struct Vnode {
     pub(crate) dedup_horizon: Timestamp,
     /// The vnode's knowledge of restores of cells. It changes only with a claim.
     pub(crate) restores: Restores,
-    /// Counter that grows with each change of `runs`. If it has grown during a read, the read may have missed rows, and
-    /// is repeated.
+    /// Counter that grows with each change of `runs` but a merge. If it has grown during a read, the read may have missed
+    /// rows, and is repeated.
     pub(crate) runs_version: u64,
     /// Time at which the oldest row of `active` was committed. `None` if nothing was committed since the last flush
     /// began.

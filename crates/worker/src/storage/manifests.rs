@@ -278,7 +278,8 @@ impl Storage {
             hosted.version = Version(hosted.version.0 + 1);
             hosted.runs = hosted.runs.change(entry.manifest, &written);
             hosted.dedup_horizon = entry.dedup_horizon;
-            hosted.runs_version += 1;
+            // A merge only moves rows between runs, and a read under way keeps its runs.
+            hosted.runs_version += u64::from(changes.iter().any(|change| change.merged.is_none()));
             if changes.iter().any(|change| change.unfreezes) {
                 let frozen = hosted.frozen.take();
                 let bytes = frozen.map_or(0, |frozen| frozen.bytes());
