@@ -43,6 +43,20 @@ logged() { inside 'journalctl --unit iris' | grep -c "$1" >/dev/null; }
 serves_browsers() { inside "curl --silent --fail https://$NAME/" | grep -c '<html' >/dev/null; }
 serial() { openssl s_client -connect $NAME:443 </dev/null 2>/dev/null | openssl x509 -noout -serial; }
 fails() { ! "$@"; }
+# Runs a command while connections are opened all the time, and fails if one is refused.
+refuses_nobody() {
+    rm -f ended
+    while [[ ! -e ended ]]; do
+        if (: </dev/tcp/$NAME/443) 2>/dev/null; then echo accepted; else echo refused; fi
+        sleep 0.01
+    done >connections &
+    local connecting=$!
+    "$@"
+    touch ended
+    wait $connecting
+    sort connections | uniq -c
+    [[ $(sort -u connections) == accepted ]]
+}
 gateway_ready() { inside 'curl --silent --fail http://127.0.0.1:7446/readyz'; }
 # Has the gateway write to carol. A repetition with the same text sends nothing more.
 gateway_sends() {
@@ -113,9 +127,15 @@ sed -i 's/^Version: .*/&+1/' next/DEBIAN/control
 rm machine/srv/*.deb
 dpkg-deb --build -Znone next machine/srv/iris_next.deb >/dev/null
 inside 'echo 0.0.1 >/var/lib/iris/data/version'
-documented 'Upgrade 1'
+refuses_nobody documented 'Upgrade 1'
+grep -q 'most of the backup is made' output
 eventually logged 'has the data as version 0.0.1 left them'
 send 'after the upgrade'
+refuses_nobody inside 'systemctl restart iris'
+# The sockets of the old address must not keep the server from taking their port for a new one.
+inside "cp /etc/iris/iris.toml iris.toml; sed -i 's/\[::\]:443/0.0.0.0:443/' /etc/iris/iris.toml; ! cmp -s /etc/iris/iris.toml iris.toml"
+inside 'systemctl restart iris; cat iris.toml >/etc/iris/iris.toml; systemctl restart iris'
+[[ $(inside 'systemctl show --value --property NRestarts iris') == 0 ]]
 
 inside 'head -c $(($(df --output=avail -B1 / | tail -n 1) - 20000000)) /dev/zero >/var/cache/apt/archives/large.deb'
 # The server looks at the room for messages and at that for files apart, each once a second.

@@ -145,8 +145,15 @@ pub const WITHOUT_KEY: &str = "warning: until the server's upgrade is finished, 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Job {
-    BackUp { to: PathBuf, keep: Option<u32> },
-    Repair { from: PathBuf },
+    BackUp {
+        to: PathBuf,
+        keep: Option<u32>,
+    },
+    Repair {
+        from: PathBuf,
+    },
+    /// Copies most of the backup that the next version makes at its start.
+    PrepareUpgrade,
 }
 
 /// A job whose reply may follow lines of [`JobProgress`].

@@ -74,6 +74,12 @@ impl Acceptor {
         (now < self.pause_until).then_some(self.pause_until)
     }
 
+    /// Closes the socket. If it is kept for the next process, epoll would otherwise go on reporting its clients.
+    pub(crate) fn close(self, epoll: &OwnedFd) {
+        // This fails only for a socket that epoll does not know.
+        let _ = epoll::delete(epoll, &self.socket);
+    }
+
     fn pause(&mut self, error: Errno, now: Monotonic) {
         if self.pause_until.plus_millis(60_000) <= now || self.pause_until == Monotonic(0) {
             tracing::warn!(%error, "cannot accept connections; see the limit of open files");

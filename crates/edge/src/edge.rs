@@ -16,7 +16,7 @@ use crate::control::{Control, DrainOrder};
 use crate::drain_pace::DrainPace;
 use crate::event_loop::EventLoop;
 use crate::inbox::EdgeInbox;
-use crate::listener;
+use crate::listener::{self, KeptSockets};
 use crate::refusals::RefusalReason;
 use crate::web::{Endpoint, Service};
 
@@ -49,18 +49,23 @@ impl Edge {
     /// # Errors
     /// [`StartError`] if an address is in use or does not belong to this machine, or if the process has no descriptors
     /// or threads left.
-    pub fn start(config: EdgeConfig, core: Arc<dyn CoreLink>) -> Result<Self, StartError> {
+    pub fn start(
+        config: EdgeConfig,
+        mut kept: KeptSockets,
+        core: Arc<dyn CoreLink>,
+    ) -> Result<Self, StartError> {
         let event_loops = config.inboxes.len();
         let refused = |address| move |source| StartError::Listen { address, source };
         let (mut endpoints, mut web_addresses, mut own_address) = (Vec::new(), Vec::new(), None);
         if let Some(address) = config.address {
-            let listeners = listener::listen(address, event_loops).map_err(refused(address))?;
+            let listeners = listener::listen(address, event_loops, &mut kept).map_err(refused(address))?;
             own_address = Some(listeners.address);
             endpoints.push(Endpoint { sockets: listeners.sockets, service: Service::Frames });
         }
         for web in &config.web {
-            let (address, more) =
-                web.listen(event_loops, &config.proxies).map_err(refused(web.address.socket_address()))?;
+            let (address, more) = web
+                .listen(event_loops, &config.proxies, &mut kept)
+                .map_err(refused(web.address.socket_address()))?;
             web_addresses.push(address);
             endpoints.extend(more);
         }
@@ -76,9 +81,10 @@ impl Edge {
             threads: Vec::new(),
         };
         for number in 0..event_loops {
-            let sockets = endpoints
-                .iter_mut()
-                .filter_map(|endpoint| Some((endpoint.sockets.pop()?, endpoint.service.clone())));
+            let sockets = endpoints.iter_mut().flat_map(|Endpoint { sockets, service }| {
+                let share = sockets.len() / (event_loops - number);
+                sockets.drain(..share).map(|socket| (socket, service.clone()))
+            });
             let (core, control, admission) =
                 (Arc::clone(&core), Arc::clone(&control), Arc::clone(&admission));
             let event_loop = EventLoop::new(number, sockets.collect(), &config, core, control, admission)

@@ -63,6 +63,7 @@ pub use files::{FileService, sign_ticket, verify_ticket};
 pub use inbox::EdgeInbox;
 pub use indicators::IndicatorCounts;
 pub use iris_link::{CoreLink, EdgeLink};
+pub use listener::KeptSockets;
 pub use machine::{CoreBatch, EdgeMachine, TokenCheck, TokenResult};
 pub use refusals::{ProxyFault, RefusalReason};
 pub use reply::ApiReply;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use iris_http::proxy::Proxies;
 use iris_http::{AllowedOrigins, Assets, Site};
 
-use crate::listener::{Listeners, listen};
+use crate::listener::{KeptSockets, Listeners, listen};
 
 /// A listener for browsers: its address, and the files of the web client that it serves.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub(crate) enum Service {
     LoopbackHttp(Arc<Site>),
 }
 
-/// The listening sockets of one address, one for each event loop, and the protocol that clients speak there.
+/// The listening sockets of one address, at least one for each event loop, and the protocol that clients speak there.
 #[derive(Debug)]
 pub(crate) struct Endpoint {
     pub(crate) sockets: Vec<OwnedFd>,
@@ -66,8 +66,9 @@ impl WebListener {
         &self,
         event_loops: usize,
         proxies: &Arc<Proxies>,
+        kept: &mut KeptSockets,
     ) -> io::Result<(SocketAddr, Vec<Endpoint>)> {
-        let Listeners { sockets, address } = listen(self.address.socket_address(), event_loops)?;
+        let Listeners { sockets, address } = listen(self.address.socket_address(), event_loops, kept)?;
         let site = |origins: AllowedOrigins| {
             let allowed_origins = origins.with_local_pages(self.allows_local_pages);
             Arc::new(Site { assets: Arc::clone(&self.assets), allowed_origins, proxies: Arc::clone(proxies) })
@@ -81,7 +82,7 @@ impl WebListener {
                 let service = Service::LoopbackHttp(site(AllowedOrigins::loopback(address.port())));
                 let mut endpoints = vec![Endpoint { sockets, service: service.clone() }];
                 // Many machines have no IPv6. An error is ignored, because only the IPv4 address is announced.
-                if let Ok(also) = listen((Ipv6Addr::LOCALHOST, address.port()).into(), event_loops) {
+                if let Ok(also) = listen((Ipv6Addr::LOCALHOST, address.port()).into(), event_loops, kept) {
                     endpoints.push(Endpoint { sockets: also.sockets, service });
                 }
                 Ok((address, endpoints))

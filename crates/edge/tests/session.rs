@@ -373,6 +373,25 @@ fn drain_notifies_clients_then_closes_them() {
 }
 
 #[test]
+fn clients_that_come_during_a_restart_are_served_by_the_next_edge_with_more_or_fewer_loops() {
+    static KEPT: std::sync::Mutex<Vec<std::net::TcpListener>> = std::sync::Mutex::new(Vec::new());
+    let kept = || iris_edge::KeptSockets {
+        inherited: KEPT.lock().unwrap().iter().map(|socket| socket.try_clone().unwrap()).collect(),
+        keep: Some(|_, socket| KEPT.lock().unwrap().push(socket.try_clone_to_owned().unwrap().into())),
+    };
+    let mut world = World::keeping(([127, 0, 0, 1], 0).into(), 2, kept());
+    let address = world.address();
+    for event_loops in [3, 1] {
+        drop(world);
+        let waiting: Vec<_> = (0..50).map(|_| std::net::TcpStream::connect(address).unwrap()).collect();
+        world = World::keeping(address, event_loops, kept());
+        world.wait_for("all that have waited", |statistics| statistics.connections == waiting.len() as u64);
+        assert_eq!(KEPT.lock().unwrap().len(), 3);
+        Client::live(&world, "alice", Versions::ALL);
+    }
+}
+
+#[test]
 fn drain_with_a_spread_serves_each_client_until_its_turn() {
     let world = World::new();
     let mut alice = Client::live(&world, "alice", Versions::ALL);

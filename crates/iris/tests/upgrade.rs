@@ -158,6 +158,42 @@ fn server_without_any_backup_keeps_the_last_two_beside_its_data_until_they_are_r
 }
 
 #[test]
+fn prepared_upgrade_copies_no_run_again_and_has_what_was_sent_meanwhile() {
+    for has_backups in [false, true] {
+        let folder = tempfile::tempdir().unwrap();
+        let mut server = with_backup(folder.path());
+        if !has_backups {
+            std::fs::remove_file(server.file("data/last-backup")).unwrap();
+        }
+        let backups = server.file(if has_backups { "backups" } else { "data/upgrade-backups" });
+        let runs = || -> Vec<_> {
+            let files = std::fs::read_dir(backups.join("runs")).unwrap().map(|entry| entry.unwrap());
+            files.map(|file| (file.path(), file.metadata().unwrap().modified().unwrap())).collect()
+        };
+        assert_eq!(command(&server, &["upgrade", "--prepare"]).1, "nothing to prepare: no server runs\n");
+        server.start();
+        let (code, text) = command(&server, &["upgrade", "--prepare"]);
+        assert!(code == Some(0) && text.contains("most of the backup is made"), "{text}");
+        let prepared = runs();
+        send(&server, "meanwhile");
+        assert_eq!(server.stop(), Some(0));
+        record_earlier_version(&server);
+        server.start();
+        assert_eq!(server.stop(), Some(0));
+        assert!(!prepared.is_empty() && prepared.iter().all(|run| runs().contains(run)));
+
+        let name = names(&backups).pop().unwrap();
+        take_away(&backups, folder.path());
+        std::fs::remove_dir_all(server.file("data")).unwrap();
+        let backups = folder.path().join("taken-away");
+        let (code, text) = command(&server, &["restore", backups.to_str().unwrap(), "--at", &name]);
+        assert_eq!(code, Some(0), "{text}");
+        server.start();
+        assert_eq!(texts(&server), ["first", "meanwhile"]);
+    }
+}
+
+#[test]
 fn directory_of_the_operator_may_have_the_name_of_the_one_beside_the_data() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = with_backup(folder.path());

@@ -69,6 +69,10 @@ const COMMITS_PER_REQUEST: u32 = 8; // layout
 /// Reply to a request that exceeds its time limit.
 const NO_ANSWER: &str = "no answer in time: a core or a region may be out of reach. A change may have been made or not, so look or repeat the command";
 
+/// Reply to `iris upgrade --prepare` on PostgreSQL.
+const NO_BACKUP_OF_A_DATABASE: &str =
+    "nothing to prepare: a server on PostgreSQL makes no backup at its start";
+
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
 pub(crate) struct AdminSocket {
     pub(crate) health: Health,
@@ -146,6 +150,7 @@ impl AdminSocket {
         let files = self.files.clone();
         let core = Arc::clone(&self.core);
         let status = Arc::clone(&self.status);
+        let config = Arc::clone(&self.health.config);
         let mut stream = stream.into_std()?;
         stream.set_nonblocking(false)?;
         stream.set_write_timeout(Some(TRANSFER_TIME_LIMIT))?;
@@ -165,6 +170,13 @@ impl AdminSocket {
                 }
                 Job::Repair { from } => {
                     files.context(IN_A_DATABASE).and_then(|files| repair(&files, &core, &from))
+                }
+                Job::PrepareUpgrade => {
+                    yield_to_clients();
+                    files.map_or_else(
+                        || Ok(NO_BACKUP_OF_A_DATABASE.to_owned()),
+                        |files| files.prepare_upgrade(&config),
+                    )
                 }
             };
             let reply = reply(done, true);

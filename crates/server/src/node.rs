@@ -30,7 +30,7 @@ use anyhow::{Result, bail};
 use futures_util::future::join3;
 use iris_admin::settings_reader::{SettingsReader, SettingsRequests};
 use iris_core_runtime::CoreEvent;
-use iris_edge::{CoreLink, Edge, FailureHandler};
+use iris_edge::{CoreLink, Edge, FailureHandler, KeptSockets};
 use iris_server_files::wall;
 use iris_worker::StopReason;
 use tokio::sync::mpsc;
@@ -97,15 +97,17 @@ pub fn run(
     reporter: Reporter,
     serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
+    let sockets = systemd::kept_sockets(config);
     ensure_certificate(config)?;
     standby::wait_for_loss(config, reporter)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(serve(config, plain, reporter, serving))
+    runtime.block_on(serve(config, plain, sockets, reporter, serving))
 }
 
 async fn serve(
     config: &Config,
     plain: Option<&PlainWeb>,
+    sockets: KeptSockets,
     reporter: Reporter,
     serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
@@ -148,8 +150,16 @@ async fn serve(
     let edge = match link_to_cores(core.as_ref(), &links).filter(|_| config.role.has_edge()) {
         Some(to_cores) => {
             let storage = core.as_ref().map(|core| &core.storage);
-            let parts =
-                EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure, tracer };
+            let parts = EdgeParts {
+                plain,
+                sockets,
+                storage,
+                connections_max,
+                inboxes,
+                core: to_cores,
+                on_failure,
+                tracer,
+            };
             Some(EdgeNode::start(config, &health, settings, parts)?)
         }
         None => None,

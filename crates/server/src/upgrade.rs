@@ -22,7 +22,6 @@ use self::texts::{advice_about_migrations, log_format};
 use crate::backup::source::Source;
 use crate::backup::user_files::{self, Occasion};
 use crate::config::Config;
-use crate::line::Line;
 use crate::storage::Storage;
 
 /// Prepares the store of a server for this version, before any worker runs.
@@ -51,9 +50,7 @@ pub(crate) fn prepare(config: &Config, storage: &Storage) -> Result<()> {
 fn prepare_files(config: &Config, source: &Source) -> Result<()> {
     let stored = format_of(&source.encrypted)?;
     let outdated = Some(stored).filter(|stored| *stored < Format::NEWEST && config.cluster.is_none());
-    let scheduled = config.backup.as_ref().map(|backup| backup.directory.as_path());
-    let is_real = !Line::read(&source.encrypted)?.is_rehearsal();
-    let has_backup = source.back_up_before_upgrade(scheduled.filter(|_| is_real), outdated)?;
+    let has_backup = source.back_up_before_upgrade(config, outdated)?;
     if has_backup && outdated.is_some() {
         match Cell::raise_format(&source.encrypted) {
             Ok(()) => log_format(Format::NEWEST),

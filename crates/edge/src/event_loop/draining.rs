@@ -47,8 +47,10 @@ impl EventLoop {
             return;
         };
         if order.is_final {
-            // Clients that wait at a closed listener are rejected. Another server can use the port from now on.
-            self.acceptors.clear();
+            // Unless the sockets are kept, clients that wait at them are rejected, and another server can use the port.
+            for acceptor in self.acceptors.drain(..) {
+                acceptor.close(&self.epoll);
+            }
         }
         let running = self.drain.filter(|drain| drain.order == order);
         let mut drain = running.unwrap_or_else(|| Drain::begin(order, now));

@@ -10,8 +10,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use iris_edge::{
-    AdmissionLimits, Clock, CoreLink, Edge, EdgeConfig, EdgeInbox, Now, Statistics, TlsConfig, TokenSecret,
-    WebListener, token,
+    AdmissionLimits, Clock, CoreLink, Edge, EdgeConfig, EdgeInbox, KeptSockets, Now, Statistics, TlsConfig,
+    TokenSecret, WebListener, token,
 };
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
@@ -65,6 +65,8 @@ struct Setup {
     admission: AdmissionLimits,
     proxies: Proxies,
     cells: Cells,
+    address: SocketAddr,
+    kept: KeptSockets,
 }
 
 impl Default for Setup {
@@ -82,6 +84,8 @@ impl Default for Setup {
             },
             proxies: Proxies::default(),
             cells: Cells::SINGLE,
+            address: SocketAddr::from(([127, 0, 0, 1], 0)),
+            kept: KeptSockets::default(),
         }
     }
 }
@@ -137,6 +141,11 @@ impl World {
         Self::start(Setup { admission, proxies, ..Setup::default() }, |core| core)
     }
 
+    /// Starts an edge whose listening sockets outlast it.
+    pub fn keeping(address: SocketAddr, event_loops: u16, kept: KeptSockets) -> Self {
+        Self::start(Setup { address, event_loops, kept, ..Setup::default() }, |core| core)
+    }
+
     /// Starts an edge in one of several regions.
     pub fn in_region(cells: Cells) -> Self {
         Self::start(Setup { cells, ..Setup::default() }, |core| core)
@@ -152,6 +161,8 @@ impl World {
             admission,
             proxies,
             cells,
+            address,
+            kept,
         } = setup;
         let (authority, tls) = material();
         let inboxes = EdgeInbox::for_loops(event_loops).unwrap();
@@ -162,7 +173,7 @@ impl World {
         let failed = Arc::clone(&failures);
         let config = EdgeConfig {
             files: None,
-            address: Some(SocketAddr::from(([127, 0, 0, 1], 0))),
+            address: Some(address),
             api: Arc::new(|_, _, _| ()),
             web,
             inboxes,
@@ -179,7 +190,7 @@ impl World {
             tracer: None,
             on_failure: Arc::new(move |reason| failed.lock().unwrap().push(reason)),
         };
-        let edge = Edge::start(config, wrap(core.clone())).unwrap();
+        let edge = Edge::start(config, kept, wrap(core.clone())).unwrap();
         Self { edge, core, clock, authority, failures }
     }
 

@@ -1,4 +1,5 @@
 //! Makes a backup when another version of Iris starts on a data directory for the first time, before any worker runs.
+//! The version before can copy most of it while it still serves.
 
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt as _;
@@ -13,6 +14,8 @@ use super::directory::BackupDirectory;
 use super::source::{Source, listed};
 use super::upgrade_files::{FILE, OWN_BACKUPS, is_beside_data, last_version};
 use super::writing::{BackupSource as _, Written};
+use crate::config::Config;
+use crate::line::Line;
 use crate::version::THIS_BUILD;
 
 /// Name of the file in the data directory that says where its last finished backup is. It has the path of the data
@@ -24,18 +27,14 @@ impl Source {
     /// Makes a backup if another build has served the data last, or if their format is about to rise from `outdated`.
     /// Then records this build. Returns `true` if it has made a backup.
     ///
-    /// The backup goes to the directory of the latest one, so it copies only what is new. `scheduled` is the directory of
-    /// `[backup]`. It counts if the data do not know their backups, as after a restore. Without either, the backup goes
-    /// to `OWN_BACKUPS`.
+    /// The backup goes to the directory of the latest one, so it copies only what is new. The directory of `[backup]` counts if
+    /// the data do not know their backups, as after a restore. Without either, the backup goes to `OWN_BACKUPS`.
     ///
     /// # Errors
     /// Another build has served the data, and the backup in the operator's directory has failed. That build stays
     /// recorded, so the next start tries again. Other failures are only logged.
-    pub(crate) fn back_up_before_upgrade(
-        &self,
-        scheduled: Option<&Path>,
-        outdated: Option<Format>,
-    ) -> Result<bool> {
+    pub(crate) fn back_up_before_upgrade(&self, config: &Config, outdated: Option<Format>) -> Result<bool> {
+        let scheduled = self.scheduled_backups(config)?;
         let file = self.directory.join(FILE);
         let this = THIS_BUILD.to_string();
         // There is none if the data are new, restored or imported, or if the file is damaged.
@@ -68,6 +67,39 @@ impl Source {
             tracing::warn!("the version of Iris is not recorded beside the data: {error:#}");
         }
         Ok(has_backup)
+    }
+
+    /// Makes a backup where [`Self::back_up_before_upgrade`] will make its own, so that little is left to copy then. Returns a
+    /// summary for the operator.
+    pub(crate) fn prepare_upgrade(&self, config: &Config) -> Result<String> {
+        const STATE: &str = "from before an upgrade";
+        match self.known_backups(self.scheduled_backups(config)?) {
+            Some(to) => self.back_up_into(&to, STATE)?,
+            // Afterwards the next version still has to find room for two copies.
+            None if 3 * self.bytes_of_a_copy()? > self.room()? => {
+                bail!(
+                    "the server knows no directory for backups, and its own disk has too little room: make one with `iris backup --config FILE --to DIRECTORY`"
+                )
+            }
+            None => self.back_up_beside_data(STATE)?,
+        }
+        Ok("most of the backup is made: the next version copies only what is new at its start".to_owned())
+    }
+
+    /// Returns the directory of `[backup]`, unless this server is a rehearsal, which must not write there.
+    fn scheduled_backups<'a>(&self, config: &'a Config) -> Result<Option<&'a Path>> {
+        let is_real = !Line::read(&self.encrypted)?.is_rehearsal();
+        Ok(config.backup.as_ref().map(|backup| backup.directory.as_path()).filter(|_| is_real))
+    }
+
+    fn room(&self) -> Result<u64> {
+        let space = self.engine.free_space()?;
+        Ok(space.free_bytes.saturating_sub(space.reserve_bytes))
+    }
+
+    fn bytes_of_a_copy(&self) -> Result<u64> {
+        let data = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
+        Ok(data + self.user_files().bytes_in_directory()?)
     }
 
     /// Records that a backup in the directory `to` was finished. A failure is only logged, because the backup is good.
@@ -123,11 +155,8 @@ impl Source {
 
     /// Makes a backup in `OWN_BACKUPS`, if that takes at most half of the room that the server has left.
     fn back_up_beside_data(&self, state: &str) -> Result<()> {
-        let space = self.engine.free_space()?;
-        let room = space.free_bytes.saturating_sub(space.reserve_bytes);
-        let needed = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
-        let needed = needed + self.user_files().bytes_in_directory()?;
-        if needed > room / 2 {
+        let needed = self.bytes_of_a_copy()?;
+        if needed > self.room()? / 2 {
             bail!(
                 "the server knows no directory for backups, and a copy of {} MiB would take more than half of the room on its own disk",
                 needed.div_ceil(1 << 20)
@@ -168,7 +197,8 @@ impl Source {
     }
 }
 
-/// Returns the total length of the files in a folder.
+/// Returns the total length of the files in a folder, without those that a running server removes meanwhile.
 fn bytes_in(folder: &Path) -> std::io::Result<u64> {
-    std::fs::read_dir(folder)?.map(|entry| Ok(entry?.metadata()?.len())).sum()
+    let length = |entry: std::fs::DirEntry| entry.metadata().map_or(0, |file| file.len());
+    std::fs::read_dir(folder)?.map(|entry| entry.map(length)).sum()
 }

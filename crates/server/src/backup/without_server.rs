@@ -39,6 +39,7 @@ pub fn run(config: &Config, socket: &Path, job: &Job, on_wait: impl FnOnce(&Path
         Source::of(config, &storage, Occasion::Stopped).context("no files").and_then(|source| match job {
             Job::BackUp { to, keep } => source.back_up(to, *keep),
             Job::Repair { from } => source.repair(from),
+            Job::PrepareUpgrade => source.prepare_upgrade(config),
         });
     storage.close();
     text

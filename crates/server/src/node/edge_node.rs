@@ -6,8 +6,8 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use iris_admin::settings_reader::SettingsReader;
 use iris_edge::{
-    CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock,
-    WebAddress, WebListener,
+    CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, KeptSockets, RefusalReason,
+    SystemClock, WebAddress, WebListener,
 };
 use iris_http_api::{Answers, Api, ApiConfig};
 use iris_protocol::Versions;
@@ -60,6 +60,7 @@ fn web_listeners(config: &Config, plain: Option<&PlainWeb>) -> Vec<WebListener> 
 /// Everything that an edge gets from the rest of its server.
 pub(super) struct EdgeParts<'a> {
     pub(super) plain: Option<&'a PlainWeb>,
+    pub(super) sockets: KeptSockets,
     /// The store of this process's core, if it has one.
     pub(super) storage: Option<&'a Storage>,
     pub(super) connections_max: usize,
@@ -84,7 +85,7 @@ impl<'a> EdgeNode<'a> {
         settings: SettingsReader,
         parts: EdgeParts<'_>,
     ) -> Result<Self> {
-        let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
+        let EdgeParts { plain, sockets, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
         let versions =
             config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
         let protocol =
@@ -134,7 +135,7 @@ impl<'a> EdgeNode<'a> {
             tracer,
             on_failure,
         };
-        let started = Edge::start(edge, core)?;
+        let started = Edge::start(edge, sockets, core)?;
         Ok(Self { edge: health.edge.get_or_init(|| started), api })
     }
 
