@@ -204,6 +204,10 @@ fn lost_part_of_the_data_comes_back_from_a_backup() {
         }
         server.restart();
         let mut bob = server.chat("bob", if is_running { "second" } else { "first" });
+        if is_running {
+            // The first device has acknowledged the messages, so the inbox has them no more.
+            bob.command(&serde_json::json!({"history": {"with": "alice", "limit": 10}}));
+        }
         bob.wait_for_text("message 4");
         assert_eq!(server.stop(), Some(0));
     }

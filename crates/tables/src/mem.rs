@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap};
+use std::convert::Infallible;
 use std::hash::{BuildHasher, BuildHasherDefault, Hasher};
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -194,29 +195,39 @@ impl MemTable {
     /// Builds runs from all rows, separately for each table and time window. `names` returns a name for each new run.
     /// `age` has to be greater than the ages of the vnode's existing runs.
     pub fn build_runs(&self, names: &mut dyn FnMut() -> RunName, age: u64) -> Vec<BuiltRun> {
-        self.build_runs_where(names, age, &mut |_, _, _| true)
+        let mut runs = Vec::new();
+        let Ok(()) = self.build_runs_where::<Infallible>(names, age, &mut |_, _, _| true, &mut |run| {
+            runs.push(run);
+            Ok(())
+        });
+        runs
     }
 
     /// Builds runs like [`Self::build_runs`], but only of the rows for which `keep` returns `true`. `keep` may leave
     /// out a row only if no older run has its key, because otherwise the older value would become visible again.
-    pub fn build_runs_where(
+    /// `built` gets each run as soon as it is complete, so that a large table is never in memory twice.
+    ///
+    /// # Errors
+    /// The first error of `built`.
+    pub fn build_runs_where<E>(
         &self,
         names: &mut dyn FnMut() -> RunName,
         age: u64,
         keep: &mut KeepRow<'_>,
-    ) -> Vec<BuiltRun> {
-        let build = |table| self.build_table(table, &mut *names, age, &mut *keep);
-        Table::ALL.into_iter().flat_map(build).collect()
+        built: &mut dyn FnMut(BuiltRun) -> Result<(), E>,
+    ) -> Result<(), E> {
+        Table::ALL.into_iter().try_for_each(|table| self.build_table(table, names, age, keep, built))
     }
 
-    fn build_table(
+    fn build_table<E>(
         &self,
         table: Table,
         names: &mut dyn FnMut() -> RunName,
         age: u64,
         keep: &mut KeepRow<'_>,
-    ) -> Vec<BuiltRun> {
-        let (mut builders, mut built) = (BTreeMap::<Window, RunBuilder>::new(), Vec::new());
+        built: &mut dyn FnMut(BuiltRun) -> Result<(), E>,
+    ) -> Result<(), E> {
+        let mut builders = BTreeMap::<Window, RunBuilder>::new();
         let (rows, bits) = (self.rows(table), FilterBits::of(table, false));
         // Copies the list of sorted rows, so that the lock is not held while runs are built.
         let sorted = rows.ordered(&self.arena).sorted.clone();
@@ -227,11 +238,12 @@ impl MemTable {
                 let window = table.window(row.day);
                 let builder = builders.entry(window);
                 let builder = builder.or_insert_with(|| RunBuilder::new(table, window, 0, age, bits));
-                built.extend(builder.push(names, key, &value));
+                if let Some(run) = builder.push(names, key, &value) {
+                    built(run)?;
+                }
             }
         }
-        built.extend(builders.into_values().filter_map(RunBuilder::finish));
-        built
+        builders.into_values().filter_map(RunBuilder::finish).try_for_each(built)
     }
 
     const fn rows(&self, table: Table) -> &Rows {

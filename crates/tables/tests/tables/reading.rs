@@ -195,9 +195,8 @@ fn memory_table_counts_bytes_and_builds_a_run_per_window() {
     let shape: Vec<_> =
         runs.iter().map(|run| (run.meta.table, run.meta.window.0, run.meta.rows, run.meta.age)).collect();
     assert_eq!(shape, [(Table::Inbox, 1, 2, 4), (Table::Inbox, 2, 1, 4), (Table::Pending, 0, 3, 4)]);
-    let kept =
-        mem.build_runs_where(&mut name, 4, &mut |table, key, _| table == Table::Pending && key != b"b");
-    assert_eq!(kept.iter().map(|run| run.meta.rows).collect::<Vec<_>>(), [2]);
+    let mut keep = |table, key: &[u8], _: &[u8]| table == Table::Pending && key != b"b";
+    assert_eq!(mem.build_runs_where(&mut name, 4, &mut keep, &mut |run| Err(run.meta.rows)), Err(2));
 }
 
 #[test]

@@ -19,6 +19,7 @@ use crate::calls::call::{
     Call, CallResult, Expire, ExpireVnode, Flush, FlushVnode, Loaded, Outcome, PendingRows, Read, ReadResult,
     ReadWhat, Survey, Trimmed, Work, page_limit,
 };
+use crate::calls::run_writer::RunWriter;
 use crate::calls::{cut_log, directory, members, merge, ownership, recover};
 
 /// Classifier that tells errors caused by damaged runs from other read errors. With damaged runs the worker still
@@ -273,22 +274,26 @@ fn flush(
     engine: &Engine,
     cache: &SharedCache,
 ) -> Result<Vec<(VnodeId, Vec<WrittenRun>)>, StoreError> {
-    let (mut written, mut new) = (Vec::with_capacity(work.vnodes.len()), Vec::new());
-    for flushed in &work.vnodes {
-        let (vnode, built) = (flushed.vnode, build_vnode(flushed, &mut || work.names.run()));
-        written.push((vnode, built.iter().map(WrittenRun::from).collect()));
-        for run in built {
-            cache.insert_run(&run, work.cached_run_bytes_max);
-            new.push(NewRun { vnode, name: run.meta.name, blocks: run.blocks });
+    RunWriter::run(engine, |output| {
+        let mut written = Vec::with_capacity(work.vnodes.len());
+        for flushed in &work.vnodes {
+            let mut runs = Vec::new();
+            build_vnode(flushed, &mut || work.names.run(), &mut |run| {
+                runs.push(WrittenRun::from(&run));
+                cache.insert_run(&run, work.cached_run_bytes_max);
+                output.add(flushed.vnode, run)
+            })?;
+            written.push((flushed.vnode, runs));
         }
-    }
-    if !new.is_empty() {
-        engine.runs.put(new)?;
-    }
-    Ok(written)
+        Ok(written)
+    })
 }
 
-fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<BuiltRun> {
+fn build_vnode(
+    vnode: &FlushVnode,
+    names: &mut dyn FnMut() -> RunName,
+    built: &mut dyn FnMut(BuiltRun) -> Result<(), StoreError>,
+) -> Result<(), StoreError> {
     let elided: Map<&[u8], Offset> =
         vnode.elided.iter().map(|(user, offset)| (user.as_bytes(), *offset)).collect();
     let is_elided = |key: &[u8]| {
@@ -311,7 +316,7 @@ fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<Bu
         | Table::Files
         | Table::ConversationLists => true,
     };
-    vnode.mem.build_runs_where(names, vnode.age, &mut keep)
+    vnode.mem.build_runs_where(names, vnode.age, &mut keep, built)
 }
 
 /// Returns `true` if `key`, a key of the table of pending work, belongs to a forward that its destination has confirmed

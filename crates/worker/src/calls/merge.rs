@@ -1,14 +1,15 @@
 //! Carries out merges: reads runs, and writes the merged ones.
 
-use iris_server_limits::MERGE_BATCH_BYTES;
-use iris_store::{Engine, NewRun, StoreError};
-use iris_tables::{BuiltRun, RowFate, RunMerger, Table, WrittenRun};
-use iris_types::{RunName, VnodeId};
+use iris_store::{Engine, StoreError};
+use iris_tables::{RowFate, RunMerger, RunSet, Table, WrittenRun};
+use iris_types::{Offset, RunName};
 use iris_vnode::account::AuditId;
+use iris_vnode::rows;
 
 use crate::calls::blocks::{EngineBlocks, SharedCache};
 use crate::calls::call::{Merge, Merged};
 use crate::calls::execute::is_confirmed;
+use crate::calls::run_writer::RunWriter;
 
 /// Carries out merges of several vnodes, and returns the result of each. A read error fails only its own merge. A write
 /// error fails all of them, and the new runs written so far are deleted.
@@ -17,25 +18,26 @@ pub(crate) fn merge_all(
     engine: &Engine,
     cache: &SharedCache,
 ) -> Result<Vec<Merged>, StoreError> {
-    let mut output = Output { engine, waiting: Vec::new(), bytes: 0, named: Vec::new() };
-    let merged = merges.into_iter().map(|work| merge_runs(work, cache, &mut output));
-    let merged = merged.collect::<Result<Vec<Merged>, _>>().and_then(|merged| {
-        output.write()?;
-        Ok(merged)
-    });
-    if merged.is_err() {
-        output.drop_runs(&output.named);
-    }
-    merged
+    RunWriter::run(engine, |output| {
+        merges.into_iter().map(|work| merge_runs(work, engine, cache, output)).collect()
+    })
 }
 
-fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Result<Merged, StoreError> {
+fn merge_runs(
+    work: Merge,
+    engine: &Engine,
+    cache: &SharedCache,
+    output: &mut RunWriter<'_>,
+) -> Result<Merged, StoreError> {
     let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends, today, redaction } = work;
     // A large merge would evict blocks from the cache that are read often.
     let is_small = plan.bytes <= cached_run_bytes_max;
-    let blocks = EngineBlocks { runs: output.engine.runs.as_ref(), cache: is_small.then_some(cache) };
+    let blocks = EngineBlocks { runs: engine.runs.as_ref(), cache: is_small.then_some(cache) };
+    let cached = EngineBlocks { runs: engine.runs.as_ref(), cache: Some(cache) };
+    let mut trimmed = TrimmedOffsets { runs: &runs, blocks: cached, user: Vec::new(), offset: Offset::ZERO };
     let mut keep = |key: &[u8], value: &[u8]| match (plan.table, &redaction) {
         (Table::Pending, _) if is_confirmed(key, &stream_ends) => RowFate::Drop,
+        (Table::Inbox, _) if trimmed.cover(key) => RowFate::Drop,
         (Table::Users, _) if AuditId::is_expired(key, today.get()) => RowFate::Drop,
         (table, Some(redaction)) => {
             redaction.rewrite(table, key, value).map_or(RowFate::Keep, RowFate::Replace)
@@ -64,41 +66,27 @@ fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Resu
     }
 }
 
-/// Buffer that collects the new runs of several merges and writes them together, because creating and syncing a file
-/// costs more than most merges. It is written whenever it reaches `MERGE_BATCH_BYTES`, which bounds its memory.
-struct Output<'a> {
-    engine: &'a Engine,
-    waiting: Vec<NewRun>,
-    /// Size in bytes of all runs in `waiting`, which are not written yet.
-    bytes: u64,
-    /// Names of all runs that may have been written. They are deleted if the merges fail.
-    named: Vec<RunName>,
+/// The trimmed-to offsets of the users of a vnode, as its runs have them. Nothing reads the inbox entries up to there any more,
+/// also not after a crash, because these runs are published.
+struct TrimmedOffsets<'a> {
+    runs: &'a RunSet,
+    blocks: EngineBlocks<'a>,
+    /// The user who was looked up last. A merge meets the entries of a user together.
+    user: Vec<u8>,
+    offset: Offset,
 }
 
-impl Output<'_> {
-    fn add(&mut self, vnode: VnodeId, run: BuiltRun) -> Result<(), StoreError> {
-        self.bytes += run.meta.bytes;
-        self.waiting.push(NewRun { vnode, name: run.meta.name, blocks: run.blocks });
-        if self.bytes >= MERGE_BATCH_BYTES { self.write() } else { Ok(()) }
-    }
-
-    fn write(&mut self) -> Result<(), StoreError> {
-        let runs = std::mem::take(&mut self.waiting);
-        self.bytes = 0;
-        self.named.extend(runs.iter().map(|run| run.name));
-        if runs.is_empty() { Ok(()) } else { self.engine.runs.put(runs) }
-    }
-
-    /// Discards the new runs `parts` of a merge that failed, whether they are still buffered or already written.
-    fn discard(&mut self, parts: &[RunName]) {
-        self.waiting.retain(|run| !parts.contains(&run.name));
-        self.drop_runs(parts);
-    }
-
-    fn drop_runs(&self, names: &[RunName]) {
-        if !names.is_empty() {
-            // If this fails, the next start drops them, because no manifest names them.
-            let _ = self.engine.runs.drop_runs(names);
+impl TrimmedOffsets<'_> {
+    /// Returns `true` if the inbox entry with this key is trimmed.
+    fn cover(&mut self, key: &[u8]) -> bool {
+        // A row with a damaged key is left for the repair.
+        let Some((user, offset)) = rows::split_inbox_key(key) else { return false };
+        if self.user != user {
+            user.clone_into(&mut self.user);
+            // If the offset cannot be read, the entries stay until they expire.
+            let value = self.runs.get(Table::Users, &rows::trimmed_key(user), &self.blocks).ok().flatten();
+            self.offset = value.and_then(|value| rows::read_offset(value).ok()).unwrap_or_default();
         }
+        offset <= self.offset
     }
 }

@@ -18,3 +18,4 @@ pub(crate) mod ownership;
 pub(crate) mod recover;
 pub mod restored;
 pub mod rotation;
+mod run_writer;

@@ -216,14 +216,8 @@ impl Vnodes {
         match position {
             CommittedPosition::Entry(slot, offset) => {
                 // A user who is not in memory will be loaded with this entry.
-                let Some(user) = self.users.get_mut(slot) else { return };
-                if let Some(state) = user.state.as_mut() {
+                if let Some(state) = self.users.get_mut(slot).and_then(|user| user.state.as_mut()) {
                     state.committed = state.committed.max(offset);
-                }
-                let hosted = self.by_id.get(usize::from(user.vnode.0)).and_then(Option::as_ref);
-                let memtable_number = hosted.map_or(0, |hosted| hosted.memtable_number);
-                if user.first_unflushed.0 != memtable_number {
-                    user.first_unflushed = (memtable_number, offset);
                 }
             }
             CommittedPosition::Skipped(slot, offset) => {

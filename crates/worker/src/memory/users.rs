@@ -45,9 +45,6 @@ pub(crate) struct CachedUser {
     pub(crate) vnode: VnodeId,
     /// Inbox, devices and settings. `None` while the user is being loaded.
     pub(crate) state: Option<UserState>,
-    /// Number of the memory table that got the user's newest inbox entry, and offset of the user's first inbox entry in
-    /// that table. It tells a flush where the user's unflushed entries begin.
-    pub(crate) first_unflushed: (u64, Offset),
     pub(crate) sessions: Vec<Session>,
     /// Work that continues when the user is loaded.
     pub(crate) waiters: Vec<Waiter>,
@@ -165,7 +162,6 @@ impl CachedUser {
             user,
             vnode,
             state: None,
-            first_unflushed: (0, Offset::ZERO),
             sessions: Vec::new(),
             waiters: Vec::new(),
             watching: Vec::new(),

@@ -37,8 +37,6 @@ pub(crate) struct Vnode {
     pub(crate) checkpoint: Checkpoint,
     /// Memory table to which new rows are added. It has the rows that were committed since the last flush began.
     pub(crate) active: MemTable,
-    /// Number of the memory table `active`. It grows with each flush.
-    pub(crate) memtable_number: u64,
     /// Memory table that a flush is writing as runs. `None` if the vnode is not being flushed.
     pub(crate) frozen: Option<Arc<MemTable>>,
     pub(crate) runs: RunSet,
@@ -123,7 +121,6 @@ impl Vnode {
             version,
             checkpoint,
             active: MemTable::new(),
-            memtable_number: 1,
             frozen: None,
             runs,
             index_bytes: 0,
@@ -223,7 +220,6 @@ impl Vnode {
     /// Returns the memory table with all rows since the last flush began, and starts an empty one.
     pub(crate) fn take_active(&mut self) -> MemTable {
         self.oldest = None;
-        self.memtable_number += 1;
         std::mem::take(&mut self.active)
     }
 

@@ -78,13 +78,13 @@ fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<Flush
     }
     vnodes.note_flush(vnode);
     let hosted = vnodes.get_mut(vnode)?;
-    let (table, before) = ((vnode, hosted.memtable_number), hosted.active.bytes());
+    let before = hosted.active.bytes();
     let mut mem = hosted.take_active();
     hosted.owed_receipts.put_changes(committed, &mut mem);
     let with_new_cursors = std::mem::take(&mut hosted.users_with_new_cursors);
     let mut elided = Vec::new();
     for slot in with_new_cursors {
-        elided.extend(elide(&vnodes.users, slot, table, committed, &mut mem));
+        elided.extend(elide(&vnodes.users, slot, vnode, committed, &mut mem));
     }
     cx.admission.dirty_bytes += mem.bytes() - before;
     let mem = Arc::new(mem);
@@ -107,27 +107,21 @@ fn apply_in_flight(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
     }
 }
 
-/// Finds the inbox entries in `mem` that all devices of the user have acknowledged, so that the flush can leave them
-/// out. Returns the user and the last such offset, and adds that offset to `mem` as the user's trimmed-to offset.
-/// `None` if all entries have to be written.
-///
-/// Offsets have no gaps, so it suffices to compare the user's first entry in the table with the cursors. Finding each
-/// entry would mean sorting the table, which delays all requests.
+/// Finds the inbox entries that all devices of the user have acknowledged, so that the flush can leave them out, and merges can
+/// drop those that are in runs already. Returns the user and the last such offset, and adds that offset to `mem` as the user's
+/// trimmed-to offset. `None` if there are no new such entries.
 fn elide(
     users: &Slab<UserKind, CachedUser>,
     slot: UserRef,
-    (vnode, memtable_number): (VnodeId, u64),
+    vnode: VnodeId,
     committed: iris_vnode::ChunkNumber,
     mem: &mut MemTable,
 ) -> Option<(UserId, Offset)> {
     let user = users.get(slot).filter(|user| user.vnode == vnode)?;
     let state = user.state.as_ref()?;
     let cursor = state.delivered_to_all(committed)?;
-    let (of, first) = user.first_unflushed;
-    if of != memtable_number || first > cursor {
-        return None;
-    }
-    let (name, up_to) = (&user.user, cursor.min(state.committed));
+    let up_to = Some(cursor.min(state.committed)).filter(|up_to| *up_to > state.trimmed)?;
+    let name = &user.user;
     let key = rows::trimmed_key(name.as_bytes());
     mem.put(Table::Users, Window::default(), &key, &rows::offset_value(up_to));
     Some((name.clone(), up_to))

@@ -103,6 +103,33 @@ fn entries_that_all_devices_have_are_not_written_and_reported_as_a_gap() {
 }
 
 #[test]
+fn merges_drop_the_entries_that_all_devices_have_acknowledged_after_their_flush() {
+    let stored_bytes = |acknowledged: u64| {
+        let mut world = World::new(1, small());
+        let mut random = fastrand::Rng::with_seed(1);
+        let mut send = |world: &mut World, count| {
+            for _ in 0..count {
+                world.send("a", "b", &(0..100).map(|_| random.alphanumeric()).collect::<String>());
+                world.pass(100);
+            }
+            world.settle();
+        };
+        world.attach("b");
+        send(&mut world, 200);
+        world.acknowledge("b", acknowledged);
+        world.settle();
+        send(&mut world, 1_500);
+        world.restart();
+        let (gap, entries) = world.inbox("b", 0);
+        assert_eq!((gap, entries.len() as u64), (Some((1, acknowledged)), 1_700 - acknowledged));
+        assert_eq!(world.history("b", "a", 50).len(), 1_700);
+        iris_store::Runs::list(&world.engine).unwrap().iter().map(|run| run.bytes).sum::<u64>()
+    };
+    let [kept, dropped] = [1, 191].map(stored_bytes);
+    assert!(dropped + 190 * 80 < kept, "{dropped} against {kept}");
+}
+
+#[test]
 fn device_without_acknowledgement_keeps_entries() {
     let mut world = World::new(1, WorkerLimits::default());
     world.attach("b");
