@@ -70,7 +70,8 @@ pub(crate) fn connections(options: &Connections) -> Result<Report> {
     Ok(report)
 }
 
-fn open(load: &Load, edges: Option<u8>) -> Result<Target> {
+/// Opens the server, with this number of edge processes if one is given.
+pub(crate) fn open(load: &Load, edges: Option<u8>) -> Result<Target> {
     let Some(edges) = edges else { return Target::open(load, "") };
     let mut own = OwnServer::new(load, "")?;
     own.processes = Some(format!("--edges={edges}"));

@@ -134,6 +134,9 @@ pub struct Load {
     /// Settings as TOML for the server that `--spawn` starts, unless the scenario has its own.
     #[arg(skip)]
     pub settings: String,
+    /// `true` if the clients of `overload` connect to an edge in another process than the one that is slowed down.
+    #[arg(skip)]
+    pub has_edge_apart: bool,
     /// Number of the generator's threads in a comparison. `None` means one for every two processors.
     #[arg(skip)]
     pub generator_threads: Option<usize>,

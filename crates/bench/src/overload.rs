@@ -63,7 +63,8 @@ struct Round {
 pub(crate) fn run(options: &Overload) -> Result<()> {
     let load = &options.load;
     check_body(load)?;
-    let target = Target::open(load, "")?;
+    let mut target = crate::connections::open(load, load.has_edge_apart.then_some(2))?;
+    target.use_edge(load.has_edge_apart.into());
     let programs = load.connections.unwrap_or(PROGRAMS).max(1);
     // With the greatest window, as much as possible of the offered load reaches the server.
     let access = target.access(load, REQUESTS_IN_FLIGHT_MAX)?;

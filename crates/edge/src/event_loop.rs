@@ -76,6 +76,7 @@ pub(crate) struct EventLoop {
     /// Number of requests that the current turn can pass on before the core's bulk queue is full.
     core_room: usize,
     load: LoopLoad,
+    page_allowance: shedding::PageAllowance,
     /// Number of sessions with few requests in flight that the current turn has read.
     interactive_reads: usize,
     /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
@@ -133,6 +134,7 @@ impl EventLoop {
             deferred_reads: DeferredReads::default(),
             core_room: 0,
             load: LoopLoad::default(),
+            page_allowance: shedding::PageAllowance::default(),
             interactive_reads: 0,
             flush_queue: Vec::new(),
             from_core: Vec::new(),

@@ -3,8 +3,9 @@
 
 use iris_protocol::Versions;
 use iris_protocol::client::ClientEvent;
+use iris_server_limits::OVERLOAD_PAGES_PER_SECOND;
 use iris_types::load::{Level, Load};
-use iris_types::request::{ListConversations, Request, RequestId};
+use iris_types::request::{HistoryFrom, ListConversations, ReadHistory, Request, RequestId};
 use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Offset, Refusal, Target, UserId};
 
@@ -51,6 +52,23 @@ fn each_level_refuses_one_more_class_with_the_measured_wait() {
     // A device still logs in, and gets the five messages that were committed.
     let mut bob = Client::login(&world, "bob", Versions::ALL);
     assert_eq!(bob.sync_to_the_end(Offset::ZERO), Offset(5));
+}
+
+#[test]
+fn level_4_passes_a_few_pages_of_history_on_and_level_5_none() {
+    let world = World::new();
+    let mut alice = Client::login(&world, "alice", Versions::ALL);
+    let with = Target::User(UserId::new("bob").unwrap());
+    let read = Request::ReadHistory(ReadHistory { with, from: HistoryFrom::Latest, limit: 1 });
+    let mut numbers = 1..;
+    let mut passed = |level| {
+        *world.core.load.lock().unwrap() = Load::forced(level);
+        world.advance(1_000);
+        let numbers = numbers.by_ref().take(OVERLOAD_PAGES_PER_SECOND as usize + 5);
+        numbers.filter(|number| retry_after_ms(&mut alice, *number, &read).is_none()).count() as u32
+    };
+    let levels = [Level::ShedsReads, Level::ShedsReads, Level::ShedsSends];
+    assert_eq!(levels.map(&mut passed), [OVERLOAD_PAGES_PER_SECOND, OVERLOAD_PAGES_PER_SECOND, 0]);
 }
 
 #[test]

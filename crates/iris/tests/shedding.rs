@@ -76,9 +76,12 @@ fn refused_history_and_messages_are_repeated_and_delivery_never_stops() {
     let mut alice = server.plain_chat("alice", "laptop");
 
     drill(&server, 4);
-    alice.command(&json!({"history": {"with": "bob", "limit": 10}}));
+    alice.command(&json!({"history": {"with": "carol", "limit": 10}}));
     wait_until_shed(pages, "reads");
     say(&mut alice, "bob", "one");
+    // This conversation is in memory.
+    let mut tablet = server.plain_chat("alice", "tablet");
+    tablet.ask("history", json!({"with": "bob", "limit": 10}), "history_end");
 
     drill(&server, 5);
     alice.send("bob", "two");
@@ -156,7 +159,7 @@ fn follow(server: &Configured, block: usize) -> String {
 
 #[test]
 fn runbook_for_incidents_is_followed_during_a_drill() {
-    const PROBLEM: &str = "overload level 4 of 5, during a drill: histories and lists are refused";
+    const PROBLEM: &str = "overload level 4 of 5, during a drill: lists and older histories are refused";
     assert_eq!(RUNBOOK.matches("```sh\n").count(), 6, "every block is run");
     let folder = tempfile::tempdir().unwrap();
     let mut server = Configured::new(folder.path(), &[]);

@@ -35,6 +35,14 @@ pub const REFUSED_GROWTH_PERCENT: u8 = 5;
 pub const REFUSED_PERCENT_MAX: u8 = 99;
 /// Milliseconds for which an edge goes by the room that a core has reported. Afterwards only the link's credit limits it.
 pub const REPORTED_ROOM_MS_MAX: u64 = 1_000;
+/// Milliseconds of work for which an edge lets bulk sends wait at a core without room. Further ones are refused with `busy`, so
+/// that none waits until its client gives up the connection.
+pub const LINK_BACKLOG_MS_MAX: u64 = 3_000;
+/// Number of requests that may wait there, however few the core has answered recently.
+pub const LINK_BACKLOG_MIN: usize = BULK_CAPACITY_MIN;
+/// Number of requests for pages of history that an event loop passes on in a second at level 4. They take about a hundredth of a
+/// worker's time, because it serves only those that it has in memory.
+pub const OVERLOAD_PAGES_PER_SECOND: u32 = 200;
 /// Milliseconds for which receipts are gathered at the levels that delay them.
 pub const DELAYED_RECEIPTS_MS: u64 = 30_000;
 /// Milliseconds over which a worker spreads delayed receipts and renewals of watches once its level has fallen. All at

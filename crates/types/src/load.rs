@@ -15,7 +15,7 @@ pub enum Level {
     ShedsPresence = 2,
     /// Receipts are sent late.
     DelaysReceipts = 3,
-    /// Histories and lists are refused.
+    /// Lists are refused, and so are histories, except a few pages from memory.
     ShedsReads = 4,
     /// The sends of a share of the users are refused.
     ShedsSends = 5,

@@ -94,6 +94,7 @@ fn run(scenario: Scenario) -> Result<()> {
             load.program = Some(iris);
             load.settings = format!("[worker]\n{}\n", options.worker.join("\n"));
             load.generator_threads = options.threads;
+            load.has_edge_apart = options.edge_apart;
             iris_bench::run(&options.scenario)
         }
         Scenario::Document(options) => document::write(&options),

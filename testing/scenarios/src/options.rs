@@ -82,6 +82,9 @@ pub(crate) struct With {
     /// Number of the generator's threads in `single`, `batched`, `light` and `mixed` [default: one for every two processors]
     #[arg(long)]
     pub(crate) threads: Option<usize>,
+    /// In `overload`, connect to an edge apart from the core, which alone is slowed down
+    #[arg(long)]
+    pub(crate) edge_apart: bool,
     #[command(subcommand)]
     pub(crate) scenario: iris_bench::options::Scenario,
 }

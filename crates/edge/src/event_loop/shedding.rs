@@ -1,11 +1,33 @@
-//! The one place at which overload refuses the requests of clients.
+//! Refuses the requests of clients that overload sheds.
 
 use iris_link::{ToCore, ToEdge};
+use iris_server_limits::OVERLOAD_PAGES_PER_SECOND;
+use iris_types::Monotonic;
 use iris_types::load::Level;
+use iris_types::request::Request;
 use iris_types::shedding::Class;
 
 use super::{EventLoop, key_of};
 use crate::connection::Connection;
+
+/// The requests for pages of history that an event loop has passed on in spite of overload, in the current second.
+#[derive(Default)]
+pub(super) struct PageAllowance {
+    second: u64,
+    used: u32,
+}
+
+impl PageAllowance {
+    /// Returns `true` if a further one may pass, and counts it.
+    fn take(&mut self, now: Monotonic) -> bool {
+        let second = now.0 / 1_000;
+        if second != self.second {
+            *self = Self { second, used: 0 };
+        }
+        self.used = self.used.saturating_add(1);
+        self.used <= OVERLOAD_PAGES_PER_SECOND
+    }
+}
 
 impl EventLoop {
     /// Removes the requests that overload sheds from those collected for the core, and refuses them.
@@ -38,6 +60,13 @@ impl EventLoop {
         let load = self.context.own_load.higher(self.core.load_for(message));
         let key = key_of(*session);
         let now = self.context.now;
+        // The worker refuses the page unless it has it in memory.
+        if load.level == Level::ShedsReads
+            && matches!(request, Request::ReadHistory(_))
+            && self.page_allowance.take(now.monotonic)
+        {
+            return false;
+        }
         // The request of a connection that has ended is passed on, because nobody would repeat it.
         let machine = self.slab.at(key).and_then(Connection::machine);
         let is_shed = machine.is_some_and(|machine| machine.shed(message, load, now));

@@ -124,7 +124,7 @@ pub(crate) enum Admin {
     },
     /// Run a drill: force a level of overload on the node that is asked. People notice it as they would real overload
     Overload {
-        /// 1 drops typing notices, 2 also presence, 3 delays receipts, 4 refuses histories and lists, 5 all new messages.
+        /// 1 drops typing notices, 2 also presence, 3 delays receipts, 4 refuses lists and older histories, 5 all new messages.
         /// 0 ends the drill
         #[arg(long, value_parser = clap::value_parser!(u8).range(0..=5))]
         level: u8,

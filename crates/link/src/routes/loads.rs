@@ -38,13 +38,22 @@ impl Routes {
     /// requests, unless it is of release 0.2. Without a recent report, its room is unlimited.
     #[must_use]
     pub fn room(&self, now: Monotonic) -> usize {
-        let room_of = |link| match self.reports.get(&link) {
+        self.owners.serving_links().map(|link| self.room_of(link, now)).max().unwrap_or(usize::MAX)
+    }
+
+    /// Returns `true` if the core of `link` has no room, and has seconds of work from this edge. Deferred reads do not prevent
+    /// that, because they have a time limit.
+    pub(super) fn is_flooded(&self, link: LinkId, now: Monotonic) -> bool {
+        self.room_of(link, now) == 0 && self.outgoing.has_backlog(link, now)
+    }
+
+    fn room_of(&self, link: LinkId, now: Monotonic) -> usize {
+        match self.reports.get(&link) {
             Some(Reported { report, at }) if now.millis_since(*at) < REPORTED_ROOM_MS_MAX => {
                 report.room as usize
             }
             _ => usize::MAX,
-        };
-        self.owners.serving_links().map(room_of).max().unwrap_or(usize::MAX)
+        }
     }
 
     /// Records that a bulk request is queued for `link`.

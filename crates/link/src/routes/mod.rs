@@ -7,6 +7,7 @@
 //! ones. If the owner has restored data, the connections are closed instead. Requests are also held while
 //! their owner has stopped answering: see the module `breaker`.
 
+mod answer_rate;
 mod breaker;
 mod loads;
 mod outgoing;
@@ -19,7 +20,7 @@ use std::sync::Arc;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
 use iris_types::load::Level;
 use iris_types::placement::{Cells, VnodeCount};
-use iris_types::request::{Answer, ConnectionId, RequestId, Sent};
+use iris_types::request::{Answer, ConnectionId, Request, RequestId, Sent};
 use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 
@@ -179,6 +180,10 @@ impl Routes {
             ToCore::Detach { session, .. } => self.end_session(*session),
             ToCore::Request { session, .. } if self.is_outdated(*session) => return None,
             _ if !is_needless && !self.outgoing.has_room(place, message.is_bulk()) => return Some(message),
+            ToCore::Request { request: Request::SendMessage(_), is_bulk: true, .. } if matches!(place, Place::Queued(link) if self.is_flooded(link, now)) =>
+            {
+                return Some(message);
+            }
             ToCore::Attach { session, .. } => {
                 let new = Session { home: vnode, is_accepted: false, generation: 0, is_outdated: false };
                 self.sessions.insert(*session, new);

@@ -12,6 +12,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
+use super::answer_rate::AnswerRate;
 use super::breaker::Breaker;
 use super::owners::{LinkId, OwnerChange};
 use crate::overload::usable;
@@ -40,6 +41,7 @@ struct LinkState {
     messages: usize,
     bytes: usize,
     breaker: Breaker,
+    answers: AnswerRate,
 }
 
 #[derive(Debug)]
@@ -166,8 +168,14 @@ impl Outgoing {
         let message = self.remove(number)?;
         if let Some(state) = self.links.get_mut(&link) {
             state.breaker.answered(message.submitted, now);
+            state.answers.count(now);
         }
         Some((message.vnode, message.place))
+    }
+
+    /// Returns `true` if more messages wait for the core of `link` than it answers in time.
+    pub(super) fn has_backlog(&self, link: LinkId, now: Monotonic) -> bool {
+        self.links.get(&link).is_some_and(|state| state.messages >= state.answers.backlog_max(now))
     }
 
     /// Returns `true` if the breaker of `link` is open, and `session` has no probe left there.

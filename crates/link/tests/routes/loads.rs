@@ -1,7 +1,7 @@
 //! The load and room that cores report.
 
 use iris_link::{ToCore, ToEdge};
-use iris_server_limits::REPORTED_ROOM_MS_MAX;
+use iris_server_limits::{LINK_BACKLOG_MIN, REPORTED_ROOM_MS_MAX};
 use iris_types::load::{Level, Load, LoadReport};
 use iris_types::request::{Request, RequestId};
 
@@ -64,4 +64,32 @@ fn bulk_requests_leave_room_for_interactive_ones() {
             assert!(edge.submit(request(super::session(1), id, Request::ListDevices)));
         }
     }
+}
+
+#[test]
+fn core_without_room_gets_a_bounded_number_of_bulk_sends_and_all_other_requests() {
+    let mut edge = Edge::new();
+    edge.0.receive(A, ToEdge::Load(LoadReport { load: Load::default(), room: 0 }), START);
+    let mut send = Request::samples().into_iter().find(|it| matches!(it, Request::SendMessage(_))).unwrap();
+    let session = session(0);
+    if let Request::SendMessage(send) = &mut send {
+        send.to = user(session).into();
+    }
+    let mut submit = |request: &Request, is_bulk| {
+        let request = request.clone();
+        let message = ToCore::Request {
+            session,
+            user: user(session),
+            device: device(),
+            id: RequestId(1),
+            request,
+            is_bulk,
+        };
+        let is_taken = edge.submit(message);
+        edge.0.next(A);
+        is_taken
+    };
+    let taken = (0..2 * LINK_BACKLOG_MIN).take_while(|_| submit(&send, true)).count();
+    assert_eq!(taken, LINK_BACKLOG_MIN);
+    assert!(submit(&send, false) && submit(&Request::ListDevices, true));
 }

@@ -1,5 +1,5 @@
-//! The worker's level of overload. Edges shed requests by it. The worker sheds only work that it starts itself: it drops
-//! typing notices, pauses presence, and delays receipts.
+//! The worker's level of overload. Edges shed requests by it. The worker sheds pages of history that it does not have in
+//! memory, and work that it starts itself: it drops typing notices, pauses presence, and delays receipts.
 
 use iris_types::load::Level;
 use iris_types::planted::{Bug, is_planted};

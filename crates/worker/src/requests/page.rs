@@ -2,15 +2,17 @@
 //! and from runs. Both sources are captured at the same moment, so that a flush during the read hides no rows.
 
 use iris_tables::{Direction, Limit, TableError, overlay};
-use iris_types::ErrorCode;
 use iris_types::keys::{KeyAnswer, KeyLogPage};
+use iris_types::load::Level;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
+use iris_types::shedding::Class;
+use iris_types::{ErrorCode, Refusal};
 use iris_vnode::page::Row;
 use iris_vnode::read_key_log::ByteRange;
 use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
-use crate::admission::overload::has_room_to_wait;
+use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait};
 use crate::answers::{answer_caller, refuse, refuse_after_ownership_check};
 use crate::calls::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::commands::Caller;
@@ -77,11 +79,21 @@ fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> 
     let page = Page { memory, ..page };
     match found {
         Some(found) => finish_page(vnodes, cx, page, found),
+        None if cx.admission.level >= Level::ShedsReads && matches!(page.kind, PageKind::History { .. }) => {
+            shed_page(cx, &page.caller);
+            None
+        }
         None => {
             read_runs(vnodes, cx, page, limit);
             None
         }
     }
+}
+
+/// Refuses a page of history that is not in memory, because overload leaves the disk to messages.
+pub(crate) fn shed_page(cx: &mut Context, caller: &Caller) {
+    cx.statistics.shed.count(Class::Reads);
+    refuse(cx, caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
 }
 
 pub(crate) fn page_read(

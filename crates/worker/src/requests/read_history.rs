@@ -1,8 +1,9 @@
 //! Handles the request for a page of a conversation's history.
 
 use iris_tables::{Direction, Table};
-use iris_types::Seq;
+use iris_types::load::Level;
 use iris_types::request::{Answer, HistoryPage, ReadHistory};
+use iris_types::{ConversationId, Seq, Target};
 use iris_vnode::{read_history, rows};
 
 use crate::answers::{answer_caller, chunk_for_read, refuse_by_state};
@@ -11,13 +12,24 @@ use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::loading::state::{PageKind, RowRange};
 use crate::memory::conversations::Participants;
-use crate::memory::refs::ConversationRef;
+use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
-use crate::requests::page::read_page;
+use crate::requests::page::{read_page, shed_page};
 
 pub(crate) fn read_history(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, read: ReadHistory) {
+    if cx.admission.level >= Level::ShedsReads && !is_in_memory(vnodes, &caller, &read.with) {
+        return shed_page(cx, &caller);
+    }
     let target = read.with.clone();
     conversation_command(vnodes, cx, caller, &target, ConversationCommand::ReadHistory(read));
+}
+
+fn is_in_memory(vnodes: &Vnodes, caller: &Caller, with: &Target) -> bool {
+    let key = match with {
+        Target::User(other) => ConversationKey::Direct(ConversationId::direct(&caller.user, other)),
+        Target::Group(group) => ConversationKey::Group(*group),
+    };
+    vnodes.conversation_index.contains_key(&key)
 }
 
 /// Reads a page of a conversation's history, once the conversation is loaded and earlier commands are done.

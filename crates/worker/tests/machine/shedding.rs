@@ -114,6 +114,34 @@ fn level_3_gathers_the_receipts_of_half_a_minute_into_one() {
 }
 
 #[test]
+fn level_4_serves_only_the_pages_of_history_that_are_in_memory() {
+    let is_served = |world: &mut World, from| {
+        let read = iris_types::request::ReadHistory { with: user("bob").into(), from, limit: 10 };
+        match world.ask("alice", Request::ReadHistory(read)) {
+            Answer::HistoryPage(page) => !page.entries.is_empty(),
+            Answer::Refused { refusal, .. } if refusal.code == iris_types::ErrorCode::Busy => false,
+            other => panic!("{other:?}"),
+        }
+    };
+    let latest = iris_types::request::HistoryFrom::Latest;
+    let mut world = world(1, Level::ShedsReads);
+    world.send("alice", "bob", "hello");
+    assert!(is_served(&mut world, latest));
+
+    world.settle();
+    world.restart_cold();
+    world.attach("alice");
+    set_level(&mut world, Level::ShedsReads);
+    let loads = world.statistics(|statistics| statistics.loads);
+    assert!(!is_served(&mut world, latest));
+    assert_eq!(world.statistics(|statistics| statistics.loads), loads);
+    world.send("alice", "bob", "again");
+    assert!(!is_served(&mut world, iris_types::request::HistoryFrom::After(Seq::ZERO)));
+    set_level(&mut world, Level::DelaysReceipts);
+    assert!(is_served(&mut world, iris_types::request::HistoryFrom::After(Seq::ZERO)));
+}
+
+#[test]
 fn gathered_receipts_leave_when_the_level_falls_below_3() {
     let mut world = world(2, Level::ShedsReads);
     world.send("alice", "bob", "hello");

@@ -32,7 +32,9 @@ pub(crate) const fn effect_of(level: Level) -> &'static str {
         Level::ShedsTyping => "typing notices are off",
         Level::ShedsPresence => "typing notices and presence are off",
         Level::DelaysReceipts => "typing notices and presence are off, and receipts are late",
-        Level::ShedsReads => "histories and lists are refused, but messages are still sent and delivered",
+        Level::ShedsReads => {
+            "lists and older histories are refused, but messages are still sent and delivered"
+        }
         Level::ShedsSends => "new messages may have to wait on their devices, but none is lost",
     }
 }
