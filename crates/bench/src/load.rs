@@ -14,6 +14,7 @@ use crate::options::Load;
 use crate::profile::Profile;
 use crate::report::Report;
 use crate::target::Target;
+use crate::threads;
 use crate::topology::Topology;
 use crate::traffic::PEERS;
 use crate::workload::{Pace, Phase, ProcessorTime, Workload};
@@ -66,6 +67,7 @@ fn run(
     report
         .put("server_cpu_us_per_message", phase.server_us_per_message())
         .put("generator_cpu_us_per_message", phase.generator_us_per_message());
+    threads::put(&mut report, std::slice::from_ref(&phase));
     pace.put(&mut report);
     put_by_minute(&mut report, &phase);
     if let Some(profile) = profile {

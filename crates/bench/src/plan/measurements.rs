@@ -9,6 +9,9 @@ use serde_json::Value;
 use super::estimate::Estimate;
 use super::text::{decimal, row, table};
 
+/// Share of the workers in the processor time of a message, for reports of 0.3, which lack it. Loads have 31 to 44 %.
+const USUAL_WORKER_SHARE: f64 = 0.4;
+
 /// The figures of several benchmarks. If two reports have the same figure, the later one counts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Measurements {
@@ -44,6 +47,9 @@ struct Point {
     rate: f64,
     connections: f64,
     cpu_us_per_message: f64,
+    /// The part of that time which the workers take.
+    worker_share: f64,
+    has_several_workers: bool,
 }
 
 impl Measurements {
@@ -122,6 +128,17 @@ impl Measurements {
         }
     }
 
+    /// Returns the share of the workers in the processor time of messages. It is that at the highest measured rate, because only
+    /// high rates fill a worker.
+    pub(super) fn worker_share(&self) -> f64 {
+        self.points.last().map_or(USUAL_WORKER_SHARE, |point| point.worker_share)
+    }
+
+    /// Returns `true` if the server had more than one worker at the highest measured rate.
+    pub(super) fn has_several_workers(&self) -> bool {
+        self.points.last().is_some_and(|point| point.has_several_workers)
+    }
+
     /// Returns a table of the figures, and the remarks.
     pub(super) fn describe(&self) -> String {
         let line =
@@ -155,7 +172,11 @@ impl Measurements {
         ensure!(rate > 0.0, "no message was acknowledged in it");
         let connections = number(report, "/connections")?;
         let cpu_us_per_message = number(report, "/server_cpu_us_per_message")?;
-        self.points.push(Point { rate, connections, cpu_us_per_message });
+        let of_workers =
+            number(report, "/workers_cpu_us_per_message").ok().filter(|_| cpu_us_per_message > 0.0);
+        let worker_share = of_workers.map_or(USUAL_WORKER_SHARE, |us| us / cpu_us_per_message);
+        let has_several_workers = report.pointer("/thread_cpu_us_per_message/worker-1").is_some();
+        self.points.push(Point { rate, connections, cpu_us_per_message, worker_share, has_several_workers });
         Ok(())
     }
 

@@ -1,7 +1,7 @@
 //! Computes from measurements how many machines a load needs. Each machine runs an edge and a core.
 
 use anyhow::{Context, Result, ensure};
-use iris_server_limits::Machine;
+use iris_server_limits::{DATABASE_WORKERS_MAX, Machine};
 
 use super::estimate::{Estimate, round_up};
 use super::exceeded::Deployment;
@@ -13,6 +13,8 @@ use super::text::{decimal, row, table, whole};
 const PROCESSOR_SHARE: f64 = 0.5;
 const MEMORY_SHARE: f64 = 0.8;
 const DISK_SHARE: f64 = 0.7;
+/// Factor by which several workers together take more time than one, because most messages pass between two of them.
+const SEVERAL_WORKERS_FACTOR: f64 = 1.8;
 /// The number of vnodes is fixed when the data are created. With so many for each machine, a cluster can still grow.
 const VNODES_PER_MACHINE: f64 = 32.0;
 /// Default of the setting `vnodes`.
@@ -34,12 +36,15 @@ struct Demand {
     crossings_per_second: f64,
     logins_per_second: f64,
     stored_messages: f64,
+    cells: f64,
 }
 
 /// Processors, memory and disk that a machine has or uses.
 #[derive(Clone, Copy, Debug)]
 struct Resources<T> {
     processors: T,
+    /// The part of one processor that the busiest thread, a worker, can use or uses.
+    busiest_thread: T,
     memory_bytes: T,
     disk_bytes: T,
 }
@@ -69,7 +74,14 @@ impl Demand {
             crossings_per_second: messages_per_second * (1.0 - 1.0 / f64::from(options.cells)),
             logins_per_second: per_second(options.logins_per_user),
             stored_messages: users * options.messages_per_user * options.days,
+            cells: f64::from(options.cells),
         }
+    }
+
+    /// Returns the number of workers on each of `machines`. Several machines in a cell are a cluster on PostgreSQL.
+    fn workers_of_each(&self, machines: f64, available: &Resources<f64>) -> usize {
+        let workers = available.machine().workers();
+        if machines > self.cells { workers.min(DATABASE_WORKERS_MAX) } else { workers }
     }
 
     /// Returns the resources that each of `machines` uses.
@@ -82,15 +94,26 @@ impl Demand {
         let connections = self.connections / machines;
         let has_more_connections = connections > measured.connections;
         let messages = measured.cpu_us_of_messages(self.messages_per_second / machines);
+        let routing_cpu_us = self.crossings_per_second * measured.extra_cpu_us_between_cells.unwrap_or(0.0)
+            + self.further_deliveries_per_second * measured.cpu_us_per_delivery.unwrap_or(0.0);
+        let workers_cpu_us = (messages.value + routing_cpu_us / machines) * measured.worker_share();
+        let workers = self.workers_of_each(machines, available);
+        // A measurement with several workers has that cost already.
+        let factor =
+            if workers > 1 && !measured.has_several_workers() { SEVERAL_WORKERS_FACTOR } else { 1.0 };
+        let share_of_a_worker = factor / workers as f64;
         let other_cpu_us = self.connections * measured.cpu_us_per_connection_second
             + self.logins_per_second * measured.cpu_us_per_login
-            + self.crossings_per_second * measured.extra_cpu_us_between_cells.unwrap_or(0.0)
-            + self.further_deliveries_per_second * measured.cpu_us_per_delivery.unwrap_or(0.0);
+            + routing_cpu_us;
         let stored_messages = self.stored_messages / machines;
         Resources {
             processors: Estimate {
                 value: (messages.value + other_cpu_us / machines) / 1e6,
                 is_extrapolated: messages.is_extrapolated || has_more_connections,
+            },
+            busiest_thread: Estimate {
+                value: workers_cpu_us * share_of_a_worker / 1e6,
+                is_extrapolated: messages.is_extrapolated || workers > 1,
             },
             memory_bytes: Estimate {
                 value: available.base_bytes() + connections * measured.bytes_per_connection,
@@ -105,11 +128,14 @@ impl Demand {
 }
 
 impl Resources<f64> {
-    /// Returns the memory of a server on such a machine without connections, when its memory tables and caches are full.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)] // whole, positive numbers
+    const fn machine(&self) -> Machine {
+        Machine { processors: self.processors as usize, memory_bytes: self.memory_bytes as u64 }
+    }
+
+    /// Returns the memory of a server on such a machine without connections, when its memory tables and caches are full.
     fn base_bytes(&self) -> f64 {
-        let machine =
-            Machine { processors: self.processors as usize, memory_bytes: self.memory_bytes as u64 };
+        let machine = self.machine();
         let workers = machine.workers();
         machine.memory_sizes(workers, true).total_bytes(workers) as f64
     }
@@ -118,6 +144,7 @@ impl Resources<f64> {
 impl Resources<Estimate> {
     fn fits(&self, available: &Resources<f64>) -> bool {
         self.processors.value <= available.processors * PROCESSOR_SHARE
+            && self.busiest_thread.value <= available.busiest_thread * PROCESSOR_SHARE
             && self.memory_bytes.value <= available.memory_bytes * MEMORY_SHARE
             && self.disk_bytes.value <= available.disk_bytes * DISK_SHARE
     }
@@ -137,6 +164,7 @@ impl Sizing {
         let demand = Demand::of(options, users, connections);
         let available = Resources {
             processors: options.processors.map_or(measured.processors, f64::from),
+            busiest_thread: 1.0,
             memory_bytes: options.memory_gib.map_or(measured.memory_gib, f64::from) * GIB,
             disk_bytes: f64::from(options.disk_gb) * GB,
         };
@@ -161,8 +189,9 @@ impl Sizing {
     }
 
     pub(super) fn machines(&self) -> Estimate {
-        let Resources { processors, memory_bytes, disk_bytes } = self.used;
-        let is_beyond = [processors, memory_bytes, disk_bytes].iter().any(|one| one.is_extrapolated);
+        let Resources { processors, busiest_thread, memory_bytes, disk_bytes } = self.used;
+        let is_beyond =
+            [processors, busiest_thread, memory_bytes, disk_bytes].iter().any(|one| one.is_extrapolated);
         Estimate { value: self.machines, is_extrapolated: is_beyond || self.machines > 1.0 }
     }
 
@@ -195,6 +224,8 @@ impl Sizing {
             load("messages a second", demand.messages_per_second),
             load("logins a second", demand.logins_per_second),
             resource("processors", used.processors, available.processors, 1.0, PROCESSOR_SHARE),
+            resource("busiest thread", used.busiest_thread, available.busiest_thread, 1.0, PROCESSOR_SHARE),
+            row(["workers", &demand.workers_of_each(machines, &available).to_string(), "", ""]),
             resource("memory, GiB", used.memory_bytes, available.memory_bytes, GIB, MEMORY_SHARE),
             resource("disk, GB", used.disk_bytes, available.disk_bytes, GB, DISK_SHARE),
             row(["full reconnect, seconds", &reconnect_seconds.show(decimal), "", ""]),
@@ -202,7 +233,8 @@ impl Sizing {
         text += "* Extrapolated beyond what was measured.\n";
         if machines > 1.0 {
             text += "Each machine runs an edge and a core. A cluster also needs PostgreSQL servers, and time for the\n\
-                     links between its nodes. Neither is in these figures, nor is a spare machine.\n";
+                     links between its nodes. Neither is in these figures, nor is a spare machine. A core of a cluster\n\
+                     has one worker unless `workers` in its configuration gives more.\n";
         }
         text
     }

@@ -122,6 +122,23 @@ fn scarcest_resource_decides_the_number_of_machines() {
 }
 
 #[test]
+fn busiest_thread_limits_a_machine_with_many_processors() {
+    let mut measured = reports();
+    measured[0]["workers_cpu_us_per_message"] = json!(25);
+    let result = |machine: &str| {
+        let arguments =
+            format!("--dau 10000 --logins-per-user 0 --days 1 --rate 50000 --measured x {machine}");
+        let text = plan(&arguments, &measured).unwrap();
+        [cells(&text, "machines")[2], cells(&text, "workers")[0]].map(str::to_owned)
+    };
+    // The messages take 2.49 processors, which one machine has to spare. But half of that time is the workers'.
+    assert_eq!(result("--processors 6 --memory-gib 64"), ["3*", "1"]);
+    assert_eq!(result("--processors 16 --memory-gib 64"), ["1*", "5"]);
+    // These are a cluster.
+    assert_eq!(result("--processors 16 --memory-gib 64 --disk-gb 1 --messages-per-user 400")[1], "3");
+}
+
+#[test]
 fn messages_between_cells_cost_what_was_measured() {
     let mut measured = reports();
     let arguments = "--dau 10000 --logins-per-user 0 --days 1 --rate 100000 --measured x --cells";
