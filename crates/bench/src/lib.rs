@@ -33,7 +33,7 @@ mod key_logs;
 pub mod load;
 pub mod machine;
 pub mod message_tag;
-mod mixed;
+pub mod mixed;
 pub mod options;
 mod order;
 mod overload;

@@ -2,13 +2,15 @@
 //! reconnects.
 
 use std::collections::VecDeque;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use iris_client_core::{NewGroup, Query};
 use iris_types::request::Request;
 use iris_types::{GroupDescription, GroupTitle, Policy, PresenceTarget};
 
 use crate::client_pool::ClientPool;
+use crate::generator::Access;
 use crate::schedule::Schedule;
 use crate::topology::Topology;
 
@@ -23,6 +25,33 @@ const TYPING_US: u64 = 1_000_000;
 const CONNECTION_SECONDS: f64 = 600.0;
 /// Number of users who create their group or begin to watch at once.
 const QUERIES_AT_ONCE: usize = 128;
+/// Size of the bodies in [`chat`].
+const BODY_BYTES: usize = 200;
+
+/// Lets new users follow this load until `is_over` is set, beside another test. Returns the number of their messages.
+///
+/// # Errors
+/// The server has stopped answering, or a message was lost, doubled or out of order.
+pub fn chat(access: Access, users: usize, messages_per_second: f64, is_over: &AtomicBool) -> Result<u64> {
+    let mut pool = ClientPool::new(access, topology(users), BODY_BYTES)?;
+    pool.log_in(None)?;
+    form_groups(&mut pool)?;
+    pool.begin_key_logs()?;
+    let mut habits = Habits::new(&pool, messages_per_second);
+    while !is_over.load(Ordering::Relaxed) {
+        let now_us = pool.clock.micros();
+        let wait_us = habits.act(&mut pool, now_us);
+        pool.turn(wait_us)?;
+    }
+    pool.drain()?;
+    let faults = pool.faults().0;
+    // After a reconnect the server may deliver an entry again, which the client does not show.
+    ensure!(
+        faults.iter().all(|(name, count)| *count == 0 || name == "redelivered"),
+        "`mixed` has faults: {faults:?}"
+    );
+    Ok(pool.traffic.tally.acked)
+}
 
 pub(crate) fn topology(users: usize) -> Topology {
     Topology::with_groups(users, PEERS, GROUP_SIZE)

@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
@@ -19,6 +19,7 @@ use iris_stdio::print_error;
 use serde_json::{Value, json};
 
 use crate::options;
+use crate::process::Process;
 
 /// Least share of the rate of `iris chat --json` that the gateway has to reach.
 const RATE_SHARE: f64 = 0.7;
@@ -30,53 +31,6 @@ const REPEATS: usize = 3;
 const START_SECONDS: f64 = 600.0;
 /// Number of groups that the bot makes between two starts of the server. Each takes one key event, or two with a re-key.
 const GROUPS_AT_ONCE: u32 = KEY_EVENTS_BURST / 2;
-
-/// A process that is killed when this value is dropped.
-struct Process {
-    child: Child,
-    output: BufReader<ChildStdout>,
-}
-
-impl Process {
-    fn start(command: &mut Command) -> Result<Self> {
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-        let output = BufReader::new(child.stdout.take().context("no output")?);
-        Ok(Self { child, output })
-    }
-
-    fn line(&mut self) -> Result<String> {
-        let mut line = String::new();
-        ensure!(self.output.read_line(&mut line)? > 0, "a program has ended");
-        Ok(line)
-    }
-
-    /// Waits for an event of `iris chat --json`.
-    fn event(&mut self, name: &str) -> Result<()> {
-        loop {
-            let line = self.line()?;
-            ensure!(!line.starts_with("{\"error\""), "iris chat: {line}");
-            if line.starts_with(&format!("{{\"{name}\"")) {
-                return Ok(());
-            }
-        }
-    }
-
-    fn stop(mut self) -> Result<()> {
-        rustix::process::kill_process(
-            rustix::process::Pid::from_child(&self.child),
-            rustix::process::Signal::TERM,
-        )?;
-        ensure!(self.child.wait()?.success(), "the gateway has not stopped cleanly");
-        Ok(())
-    }
-}
-
-impl Drop for Process {
-    fn drop(&mut self) {
-        // It may have ended already.
-        let _ = self.child.kill().and_then(|()| self.child.wait());
-    }
-}
 
 /// The server, and the means to start programs for it.
 struct Site<'a> {

@@ -14,6 +14,7 @@ mod hot_recipient;
 mod memory;
 mod moves;
 mod options;
+mod process;
 mod recorded_clients;
 mod regions;
 mod soak;

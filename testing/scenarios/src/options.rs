@@ -182,6 +182,9 @@ pub(crate) struct Soak {
     /// messages of each user in a quarter of the run, and at least 20]
     #[arg(long)]
     pub(crate) rate: Option<f64>,
+    /// Add 200 people with the load `mixed`, and two who exchange files
+    #[arg(long)]
+    pub(crate) mixed: bool,
     /// Plant a leak: open so many further connections in the course of the run, and never close them
     #[arg(long, default_value_t = 0, value_name = "COUNT")]
     pub(crate) leaked_connections: u32,

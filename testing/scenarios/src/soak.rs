@@ -3,6 +3,7 @@
 //! The users chat, type and reconnect, and the server is backed up. At the end the last quarter of the run is compared
 //! with the second one, and `iris-checkers` verifies all that the clients have seen.
 
+mod files;
 mod population;
 mod samples;
 mod timings;
@@ -10,14 +11,15 @@ mod timings;
 use std::fs;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use iris_bench::clock::Stopwatch;
 use iris_bench::generator::Generator;
-use iris_bench::machine;
 use iris_bench::report::Report;
 use iris_bench::run_seed::seed;
 use iris_bench::target::{OwnServer, access, statistics};
+use iris_bench::{machine, mixed};
 use iris_server_files::Ready;
 use iris_stdio::print_error;
 use iris_types::limits::CLIENT_WINDOW;
@@ -55,6 +57,9 @@ const WARM_UP_MESSAGES: f64 = 18.0;
 /// Messages per second of a long run.
 const RATE_MIN: f64 = 20.0;
 const PROTOCOL: u8 = 2;
+/// Number of people with the load `mixed`. They are few and write much, so that their state has its size after the first quarter.
+const MIXED_USERS: usize = 200;
+const MIXED_RATE: f64 = 50.0;
 
 /// Runs the scenario with the binary `iris`, and prints its report.
 ///
@@ -62,10 +67,10 @@ const PROTOCOL: u8 = 2;
 /// Memory or latency has grown, or a message was lost, refused, doubled or out of order.
 pub(crate) fn run(options: &Soak, iris: &Path) -> Result<()> {
     let mut run = Run::start(options, iris)?;
-    run.measure()?;
+    let mut report = Report::new("soak");
+    if options.mixed { run.measure_with_mixed(&mut report) } else { run.measure() }?;
     let Run { server, ready, population, samples, backups, length_us, rate, .. } = run;
     let growth = Growth::of(&samples, length_us as f64 / 1e6);
-    let mut report = Report::new("soak");
     report
         .put("seconds", length_us / 1_000_000)
         .put("connections", options.connections)
@@ -159,6 +164,26 @@ impl<'a> Run<'a> {
             self.population.chat_until(self.clock.micros() + SAMPLE_US_MIN)?;
         }
         Ok(())
+    }
+
+    /// Does the same beside the load `mixed` and an exchange of files, whose numbers it adds to the report.
+    #[allow(clippy::disallowed_methods, reason = "each load has a thread")]
+    fn measure_with_mixed(&mut self, report: &mut Report) -> Result<()> {
+        let access = access(&self.ready, PROTOCOL, CLIENT_WINDOW)?;
+        let directory = self.server.directory();
+        let iris = self.iris;
+        let is_over = AtomicBool::new(false);
+        std::thread::scope(|scope| {
+            let chatting = scope.spawn(|| mixed::chat(access, MIXED_USERS, MIXED_RATE, &is_over));
+            let exchanging = scope.spawn(|| files::exchange(iris, &directory, &is_over));
+            let measured = self.measure();
+            is_over.store(true, Ordering::Relaxed);
+            measured?;
+            for (key, thread) in [("mixed_messages", chatting), ("files", exchanging)] {
+                report.put(key, thread.join().map_err(|_| anyhow!("the thread for {key} has panicked"))??);
+            }
+            Ok(())
+        })
     }
 
     /// Takes a sample, prints it, and draws the plot anew.

@@ -299,6 +299,26 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         }],
     },
     Measurement {
+        name: "soak",
+        is_short: false,
+        rounds: 1,
+        runs: &[("run", "soak --hours 2 --mixed")],
+        figures: &[
+            Figure {
+                requirement: "TST-3",
+                what: "memory in the last quarter of two hours, against the second",
+                formula: Value("run.memory_factor"),
+                bound: AtMost(1.01),
+            },
+            Figure {
+                requirement: "TST-3",
+                what: "the same for latency",
+                formula: Value("run.latency_factor"),
+                bound: AtMost(1.25),
+            },
+        ],
+    },
+    Measurement {
         name: "regions",
         is_short: false,
         rounds: 1,
