@@ -66,7 +66,7 @@ pub(super) struct Signed<'a> {
 impl Conversation {
     pub(super) fn apply(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Step {
         // The key backup outlasts the restore of another region, and still has the root key of the lost key epoch.
-        if !begins_epoch(event) && self.known_roots.hashes.remove(&event.number).is_some() {
+        if !begins_epoch(event) && self.known_roots.lose(event.number) {
             self.unsaved.admissions = true;
         }
         let applied = match event.kind {
@@ -84,7 +84,7 @@ impl Conversation {
             Err(Failure::Halt(halt)) => return Err(halt),
             Err(Failure::Invalid) => {
                 // The device has not followed the admissions from a root key that it has had under this number.
-                self.unsaved.admissions |= self.known_roots.hashes.remove(&event.number).is_some();
+                self.unsaved.admissions |= self.known_roots.lose(event.number);
                 self.report_invalid(w, event);
             }
             Ok(()) => {}

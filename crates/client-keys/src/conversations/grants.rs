@@ -38,9 +38,8 @@ impl Conversation {
     ) -> Step<Vec<RootKey>> {
         let grants = self.check_grants(w, asker, roots.clone())?;
         // The device's own root keys can be from key events that a restore has lost.
-        let is_refused = |root: &&RootKey| {
-            !grants.signed.contains(&root.key_event()) && !self.known_roots.is_from_mls(root)
-        };
+        let is_refused =
+            |root: &&RootKey| !grants.signed.contains(&root.key_event()) && !self.known_roots.was_own(root);
         if let Some(refused) = roots.values().find(is_refused)
             && let Some(check) = self.reading.grants.take()
         {

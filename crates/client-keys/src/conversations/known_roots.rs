@@ -3,7 +3,7 @@
 //! The key backup can have more. A server that hides a removal from one device could otherwise let the removed member ask it
 //! for the root keys that the user's other devices have stored since.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 use iris_e2ee::{EpochHeader, RootKey, Slot, Transcript};
@@ -20,10 +20,16 @@ pub(super) struct KnownRoots {
     /// Kind, author and header of the newest valid key events whose key epochs the device was outside of. They prove the
     /// root keys that it gets later.
     pub(super) headers: BTreeMap<KeyEventNumber, (([u8; 1], UserId), Bytes)>,
+    /// The same hashes for key epochs that a restore has lost, and whose numbers other key events have taken. The key backup can
+    /// still have their root keys.
+    pub(super) lost: VecDeque<(KeyEventNumber, [u8; 8])>,
 }
 
 impl KnownRoots {
     pub(super) fn add(&mut self, root: &RootKey) {
+        if self.hashes.get(&root.key_event()) != Some(&hash(root)) {
+            self.lose(root.key_event());
+        }
         self.hashes.insert(root.key_event(), hash(root));
         self.headers.remove(&root.key_event());
         if self.hashes.len() > KNOWN_ROOT_KEYS_MAX {
@@ -39,8 +45,24 @@ impl KnownRoots {
         if self.headers.len() > ASKED_ROOT_KEYS_MAX
             && let Some((number, _)) = self.headers.pop_first()
         {
-            self.hashes.remove(&number);
+            self.lose(number);
         }
+    }
+
+    /// Records that the key event `number` is not the one whose root key the device has had. Returns `false` if it had none.
+    pub(super) fn lose(&mut self, number: KeyEventNumber) -> bool {
+        let Some(hash) = self.hashes.remove(&number) else { return false };
+        self.lost.push_back((number, hash));
+        if self.lost.len() > ASKED_ROOT_KEYS_MAX {
+            self.lost.pop_front();
+        }
+        true
+    }
+
+    /// Returns `true` if the device has had this root key from MLS, also if a restore has lost its key epoch since.
+    pub(super) fn was_own(&self, root: &RootKey) -> bool {
+        let number = root.key_event();
+        self.hashes.get(&number) == Some(&hash(root)) || self.lost.contains(&(number, hash(root)))
     }
 
     pub(super) fn has(&self, root: &RootKey) -> bool {

@@ -5,6 +5,7 @@
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
 //! | `/own from` | [`Trusted::own_from`] |
+//! | `/lost roots` | [`KnownRoots::lost`] |
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
@@ -44,7 +45,7 @@ impl Conversation {
             .iter()
             .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
         let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
-        let obsolete = epochs.chain(waiting).chain([self.name("own")]).collect();
+        let obsolete = epochs.chain(waiting).chain([self.name("own"), self.name("lost roots")]).collect();
         let unsaved = Unsaved {
             record: true,
             admissions: true,
@@ -86,6 +87,9 @@ impl Conversation {
             }
             store(self.name("boxes"), Some(encode(|w| self.boxes.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
+            if !self.known_roots.lost.is_empty() {
+                store(self.name("lost roots"), Some(encode(|w| self.known_roots.lost.put(w))));
+            }
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
             store(self.name("users"), Some(encode(|w| self.known_users.put(w))));
             store(self.name("floors"), Some(encode(|w| self.floors.put(w))));
@@ -124,6 +128,7 @@ impl Conversation {
             return Some(this);
         }
         this.known_roots = take(values, "known", decode).unwrap_or_default();
+        this.known_roots.lost = take(values, "lost roots", decode).unwrap_or_default();
         this.readers = take(values, "readers", decode).unwrap_or_default();
         this.known_users = take(values, "users", decode).unwrap_or_default();
         this.boxes = take(values, "boxes", decode).unwrap_or_default();
@@ -201,7 +206,7 @@ structs! {
     Ciphertext { id, body, after; origin: Origin::Loaded }
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied; own_from: None }
-    KnownRoots { trusted_up_to, hashes, headers }
+    KnownRoots { trusted_up_to, hashes, headers; lost: Default::default() }
     KnownFloors { of, from, followed_from, is_complete, trail, remembered, undelivered }
     KnownUsers { users }
     KnownUser { identity, has_left_early, may_be_back }
