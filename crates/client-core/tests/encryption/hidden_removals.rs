@@ -1,7 +1,8 @@
 //! A server that hides from a writer that a member or a device was removed.
 
-use iris_client_core::{Alarm, EncryptionQuery, Query, RosterQuery};
+use iris_client_core::{Alarm, EncryptionQuery, Query, RosterQuery, WaitReason};
 use iris_types::keys::KeyEventKind;
+use iris_types::limits::UNCONFIRMED_WAIT_MS;
 use iris_types::{Change, ConversationId, GroupChange, Policy, Role, Target};
 
 use super::account::device;
@@ -53,6 +54,21 @@ fn removal_that_the_chat_has_shown_holds_without_the_key_log_and_the_roster() {
     world.run_for_ms(60_000);
     assert_eq!(read(&world, 0, group), ["before", "secret"]);
     assert_eq!(read(&world, 2, group), ["before"]);
+}
+
+#[test]
+fn time_without_a_connection_does_not_count_towards_the_wait_before_a_question() {
+    let (mut world, _, target) = group_of_three();
+    show_change(&mut world, "alice", &target, &Change::Removed(user("carol")));
+    say(&mut world, 1, &target, "secret");
+    world.run_for_ms(UNCONFIRMED_WAIT_MS / 2);
+    world.is_down = true;
+    world.disconnect(1);
+    world.run_for_ms(5 * UNCONFIRMED_WAIT_MS);
+    assert_eq!(waits(&world, 1), []);
+    world.is_down = false;
+    world.run_for_ms(60_000);
+    assert_eq!(waits(&world, 1), [WaitReason::Unconfirmed { user: user("carol") }]);
 }
 
 #[test]

@@ -170,6 +170,7 @@ impl ConversationKeys {
     pub(super) fn connection_lost(&mut self) {
         self.inbox = HeldInbox::default();
         self.pages.clear();
+        self.all.values_mut().for_each(Conversation::interrupt_member_wait);
     }
 
     /// Records that the database is an earlier copy: the server has seen this device in a later state.

@@ -11,7 +11,7 @@ use iris_types::{Body, BodyKind, Change, ConversationId, InboxMessage, RosterPag
 
 use super::halt::{Halt, Step};
 use super::held::Patience;
-use super::state::readers::{Removal, insert_bounded};
+use super::state::readers::{MemberWait, Removal, insert_bounded};
 use super::state::roster::Roster;
 use super::state::{Conversation, Work};
 use crate::{EncryptionEvent, Keys, Turn, WaitReason};
@@ -84,7 +84,7 @@ impl Conversation {
             self.known_users.set_may_be_back(user, false);
         }
         // A wait that has begun earlier has not read the key log behind this removal.
-        self.readers.unstored.patient_until = None;
+        self.readers.unstored.wait = MemberWait::NotBegun;
     }
 
     /// Records a departure that the inbox has.
@@ -204,7 +204,7 @@ impl Conversation {
     /// Halts if one of the next admitted users is unconfirmed.
     pub(super) fn check_readers(&mut self, w: &mut Work<'_>, next: &Admissions, roster: &Roster) -> Step {
         let Some(user) = self.unconfirmed(w, next.users.keys(), roster).into_iter().next() else {
-            self.readers.unstored.patient_until = None;
+            self.readers.unstored.wait = MemberWait::NotBegun;
             // Without admissions, the server can still put its own before those of this device.
             if self.admissions.is_some() && (self.has_sends || w.users.is_strict()) {
                 self.confirm();
@@ -215,15 +215,30 @@ impl Conversation {
             // The repair of a restore is about to drop this user, or to find that the departure has stayed.
             return Err(Halt::Until(w.cx.now.plus_millis(UNCONFIRMED_WAIT_MS)));
         }
-        // The key log or the inbox may be a moment behind the roster.
-        match self.readers.unstored.patient_until {
-            None if !self.needs_confirmation(w) => {
-                self.readers.unstored.patient_until = Some(w.cx.now.plus_millis(UNCONFIRMED_WAIT_MS));
+        match self.readers.unstored.wait {
+            MemberWait::NotBegun if !self.needs_confirmation(w) => {
+                self.readers.unstored.wait = MemberWait::ForKeyLog;
                 self.poll();
                 self.follow(w).and(Err(w.next_turn()))
             }
-            Some(until) if w.cx.now < until => Err(Halt::Until(until)),
-            _ => Err(Halt::Waits(WaitReason::Unconfirmed { user })),
+            MemberWait::ForKeyLog => {
+                let until = w.cx.now.plus_millis(UNCONFIRMED_WAIT_MS);
+                self.readers.unstored.wait = MemberWait::ForInboxUntil(until);
+                Err(Halt::Until(until))
+            }
+            MemberWait::ForInboxUntil(until) if w.cx.now < until => Err(Halt::Until(until)),
+            MemberWait::ForInboxUntil(_) => {
+                self.readers.unstored.wait = MemberWait::Over;
+                Err(Halt::Waits(WaitReason::Unconfirmed { user }))
+            }
+            MemberWait::NotBegun | MemberWait::Over => Err(Halt::Waits(WaitReason::Unconfirmed { user })),
+        }
+    }
+
+    /// Lets a wait for the inbox begin again with the next connection.
+    pub(super) fn interrupt_member_wait(&mut self) {
+        if self.readers.unstored.wait != MemberWait::Over {
+            self.readers.unstored.wait = MemberWait::NotBegun;
         }
     }
 }

@@ -36,10 +36,21 @@ pub(crate) struct Removal {
 pub(crate) struct Unstored {
     /// The members in the roster that the application has read, and its last user unless it is complete.
     pub(crate) listed: Option<(BTreeSet<UserId>, Option<UserId>)>,
-    /// Time until which the inbox may still show a reader as a member.
-    pub(crate) patient_until: Option<Monotonic>,
+    pub(crate) wait: MemberWait,
     /// The unconfirmed users in the last answer to the application. One `Admit` confirms them all.
     pub(crate) presented: Vec<UserId>,
+}
+
+/// The wait of a writer for a reader to be shown as a member. The key log or the inbox may be a moment behind the roster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum MemberWait {
+    #[default]
+    NotBegun,
+    /// The key log is read first. The time that this takes does not count, because a silent server brings no inbox either.
+    ForKeyLog,
+    ForInboxUntil(Monotonic),
+    /// The user is asked.
+    Over,
 }
 
 impl Readers {
