@@ -306,7 +306,8 @@ fn list_as(
     let home = corrections.home(user)?.home;
     if home.cell == corrections.cell.cells.own() {
         return corrections.change_list(user, id, |row, state| {
-            if row.is_some() {
+            // A former home may still pass lost entries on, which would list the group unless the list is ahead of them.
+            if row.is_some() || home.version > 0 {
                 *row = Some(ConversationListRow::of(&message, standing));
                 state.mark_read(loss.last);
             }
