@@ -115,6 +115,8 @@ pub struct WorkerLimits {
     /// Greatest number of messages that are read from runs at the same time to resolve references in pages of inboxes
     /// and conversation lists. Further reads are queued, and do not count towards [`Self::waiting_max`].
     pub message_reads_max: usize,
+    /// Number of threads that carry out calls which read runs. The reads of a turn are spread over so many calls.
+    pub readers: usize,
     /// Greatest number of unconfirmed forwards in one stream. At this limit, messages that need the stream are refused
     /// with `busy`.
     pub stream_backlog_max: u64,
@@ -176,6 +178,7 @@ impl Default for WorkerLimits {
             state_cache_bytes: STATE_CACHE_BYTES,
             waiting_max: 65_536,
             message_reads_max: MESSAGE_READS_MAX,
+            readers: 1,
             stream_backlog_max: 4_096,
             cell_queue_bytes_max: CELL_QUEUE_BYTES_MAX,
             waits_for_recipient: true,

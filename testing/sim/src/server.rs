@@ -138,6 +138,7 @@ impl Server {
             gathered_bytes_max: options.uncommitted_bytes_max,
             waiting_max: options.waiting_max,
             message_reads_max: options.message_reads_max,
+            readers: iris_server_limits::READERS_MIN,
             stream_backlog_max: options.stream_backlog_max,
             cell_queue_bytes_max: options.cell_queue_bytes_max,
             flush_bytes: options.flush_bytes,

@@ -105,7 +105,7 @@ fn log_sizes(Sizes { workers, readers, memory }: Sizes) {
 
 fn worker_limits(
     config: &Config,
-    Sizes { workers, memory, .. }: Sizes,
+    Sizes { workers, readers, memory }: Sizes,
     storage: &Storage,
     holding: Option<Holding>,
     log_tail_bytes_max: u64,
@@ -117,6 +117,7 @@ fn worker_limits(
         dirty_bytes_max: memory.dirty_bytes,
         log_tail_bytes_max: memory.log_tail_bytes.min(log_tail_bytes_max),
         state_cache_bytes: memory.state_cache_bytes,
+        readers,
         linger_ms: worker.linger_ms,
         ride_ms: iris_server_limits::RIDE_MS_MAX,
         critical_direct_conversations: worker.critical_direct_conversations,

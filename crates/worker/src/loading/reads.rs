@@ -13,9 +13,9 @@ use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
 use crate::pending_calls::CallPurpose;
 
-/// Greatest number of reads that are combined into one call to the engine. Larger calls have less overhead per read,
-/// but smaller ones are spread better over the reader threads.
-const READS_PER_CALL: usize = 32;
+/// Greatest number of reads that are combined into one call to the engine. A call does them one after the other, and answers
+/// when all are done.
+const READS_PER_CALL_MAX: usize = 32;
 
 /// Returns the code with which a request is refused after a failed read.
 pub(crate) const fn refusal_of(error: &TableError) -> ErrorCode {
@@ -65,10 +65,12 @@ pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
     issue(cx, reads, ReadsFor::Decisions);
 }
 
+/// Spreads the reads over all reader threads, so that they wait for the disk at the same time.
 fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
+    let per_call = reads.len().div_ceil(cx.config.limits.readers.max(1)).min(READS_PER_CALL_MAX);
     let mut reads = reads.into_iter().peekable();
     while reads.peek().is_some() {
-        let (targets, reads) = reads.by_ref().take(READS_PER_CALL).unzip();
+        let (targets, reads) = reads.by_ref().take(per_call).unzip();
         cx.statistics.loads += 1;
         let owner = cx.lifecycle.is_member.then_some(cx.log.id);
         cx.call(Work::Load { reads, owner, kind }, CallPurpose::Load(targets));

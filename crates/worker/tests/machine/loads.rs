@@ -27,6 +27,25 @@ fn page_of_a_history_loads_no_user() {
 }
 
 #[test]
+fn reads_of_a_turn_are_spread_over_the_readers() {
+    let calls_with = |readers| {
+        let mut world = World::new(1, WorkerLimits { readers, ..WorkerLimits::default() });
+        let names = ["a", "b", "c", "d", "e", "f", "g", "h"];
+        names.iter().for_each(|name| _ = world.send(name, "zoe", "one"));
+        world.settle();
+        world.restart_without_cache();
+        let before = world.statistics(|statistics| statistics.loads);
+        for name in names {
+            let id = world.id();
+            world.begin(name, message(id, "zoe", "two"));
+        }
+        world.end_turn(0);
+        world.statistics(|statistics| statistics.loads) - before
+    };
+    assert_eq!([calls_with(1), calls_with(4)], [1, 4]);
+}
+
+#[test]
 fn first_message_of_a_conversation_reads_no_conversation_list() {
     let mut world = one_vnode();
     world.send("alice", "bob", "one");
