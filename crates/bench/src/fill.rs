@@ -57,6 +57,8 @@ pub struct Fill {
     pub messages: u64,
     /// Number of comparisons between the full server and an empty one.
     pub pairs: usize,
+    /// Rate after the restart, as a share of that in the last part of the fill. It replaces the rate of `load`.
+    pub rate_share: Option<f64>,
 }
 
 /// Fills the server and returns the report.
@@ -72,10 +74,11 @@ pub fn fill(options: &Fill) -> Result<Report> {
     let (target, name) = (Target::open(load, "")?, run_name()?);
     let mut run = Run::new(options, target, name.clone(), &[])?;
     let mut report = Report::new("fill");
-    run.fill(options.messages, &mut report)?;
+    let sustained_rate = run.fill(options.messages, &mut report)?;
     if load.spawn {
         run.restart(&mut report)?;
-        run.measure_after_restart(load, &mut report)?;
+        let rate = options.rate_share.map(|share| share * sustained_rate).or(load.rate).unwrap_or(RATE);
+        run.measure_after_restart(load, rate, &mut report)?;
     }
     let tally = &run.filler.tally;
     report
@@ -165,7 +168,8 @@ impl Run {
         Ok(run)
     }
 
-    fn fill(&mut self, messages: u64, report: &mut Report) -> Result<()> {
+    /// Returns the messages per second of the last part.
+    fn fill(&mut self, messages: u64, report: &mut Report) -> Result<f64> {
         let cpu_before_us = process::cpu_us(self.target.pid())?;
         let stored_before = self.stored_bytes()?;
         let from_us = self.clock.micros();
@@ -202,7 +206,7 @@ impl Run {
             .put("filled", self.disk_and_memory()?)
             .put("server", statistics.clone());
         load::put_storage(report, &statistics);
-        Ok(())
+        rates.last().copied().context("the fill has no parts")
     }
 
     /// Waits until `messages` are acknowledged. Returns the figures of each of [`PARTS`] parts.
@@ -276,13 +280,13 @@ impl Run {
 
     /// Measures messages to random users together with history queries. Then sends old messages again, which the server
     /// must recognise.
-    fn measure_after_restart(&mut self, load: &Load, report: &mut Report) -> Result<()> {
+    fn measure_after_restart(&mut self, load: &Load, rate: f64, report: &mut Report) -> Result<()> {
         self.generator = Generator::new(self.target.access(load, 256)?, self.clock, self.random.u64(..))?;
         self.filler.forget_devices();
         let senders = self.names.len().div_ceil(2).min(SENDERS_AFTER);
         let [first, second] = self.conversations_to_read(load, senders)?;
         self.log_in(senders)?;
-        let (rate, mut cold) = (load.rate.unwrap_or(RATE), self.remembered_of(senders));
+        let mut cold = self.remembered_of(senders);
         let mut cold_later = cold.split_off(cold.len() / 2);
         let at_light_load = read_during(self.target.access(load, 1)?, self.random.u64(..), first, || {
             self.mixed_load(load.seconds, rate / LIGHT_LOAD_DIVISOR, senders, &mut cold)
@@ -304,6 +308,7 @@ impl Run {
             json!({
                 "seconds": window.seconds(),
                 "connections": senders,
+                "offered_per_second": rate,
                 "acked_per_second": window.per_second(window.acked),
                 "send_to_ack_ms": window.send_to_ack.json(),
                 "server_resident_bytes_max": resident_bytes_max(self.target.pid())?,
@@ -313,6 +318,7 @@ impl Run {
                 "cold_page_ms_through_the_busy_generator": self.filler.pages.json(),
                 "cold_page_ms_at_a_tenth_of_the_load": at_light_load.cold.json(),
                 "cold_pages": cold_pages.count(),
+                "pages_refused": at_light_load.refusals + at_full_load.refusals,
                 "cold_pages_empty": self.filler.empty_pages,
                 "old_ids_repeated": again,
                 "old_ids_forgotten": self.filler.forgotten,

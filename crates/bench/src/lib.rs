@@ -94,7 +94,7 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         Scenario::Crash(arguments) => crash::run(&arguments.load, arguments.kills),
         Scenario::Fill(arguments) => {
             let Arguments { load, senders, recipients, messages, .. } = arguments.clone();
-            let options = Fill { load, senders, recipients, messages, pairs: 0 };
+            let options = Fill { load, senders, recipients, messages, pairs: 0, rate_share: None };
             fill::fill(&options)?.publish(options.load.json.as_deref())
         }
         Scenario::Document(arguments) => document::write(arguments),

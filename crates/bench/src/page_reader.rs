@@ -36,6 +36,8 @@ pub(crate) struct PageLatencies {
     pub(crate) cold: Latency,
     /// Pages that were read for the first time a second earlier.
     pub(crate) cached: Latency,
+    /// Number of times that the server has refused a page, which the client then asked for again.
+    pub(crate) refusals: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +83,7 @@ struct Answers {
     /// Kind of each unanswered query and the time for which it was scheduled, by device and number.
     asked: BTreeMap<(usize, QueryNumber), (PageKind, u64)>,
     latencies: PageLatencies,
-    /// Number of refusals, empty pages and lost connections.
+    /// Number of final refusals, empty pages and lost connections.
     failures: u64,
 }
 
@@ -91,7 +93,7 @@ impl PageReader {
         let answers = Answers {
             synced: BTreeSet::new(),
             asked: BTreeMap::new(),
-            latencies: PageLatencies { cold: Latency::new()?, cached: Latency::new()? },
+            latencies: PageLatencies { cold: Latency::new()?, cached: Latency::new()?, refusals: 0 },
             failures: 0,
         };
         let mut reader =
@@ -150,7 +152,9 @@ fn reading_order<T>(conversations: &[T]) -> impl Iterator<Item = (PageKind, &T)>
 impl Application for Answers {
     const SEES_SENT_FRAMES: bool = false;
 
-    fn arrived(&mut self, _who: usize, _frame: &ServerFrame) {}
+    fn arrived(&mut self, _who: usize, frame: &ServerFrame) {
+        self.latencies.refusals += u64::from(matches!(frame, ServerFrame::Refused(_)));
+    }
 
     fn event(&mut self, index: usize, event: &ClientEvent, at_us: u64) {
         match event {

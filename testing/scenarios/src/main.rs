@@ -62,9 +62,9 @@ fn run(scenario: Scenario) -> Result<()> {
             crash::run(&options.load, options.kills)
         }
         Scenario::Files(options) => years::many_files::run(&options, &iris),
-        Scenario::Fill(options::Fill { mut load, senders, recipients, messages, pairs }) => {
+        Scenario::Fill(options::Fill { mut load, senders, recipients, messages, pairs, rate_share }) => {
             load.program = Some(iris);
-            let options = fill::Fill { load, senders, recipients, messages, pairs };
+            let options = fill::Fill { load, senders, recipients, messages, pairs, rate_share };
             fill::fill(&options)?.publish(options.load.json.as_deref())
         }
         Scenario::HotRecipient(mut options) => {

@@ -130,6 +130,9 @@ pub(crate) struct Fill {
     /// Number of times that a tenth of the messages is sent to an empty server and to the full one (only with `--spawn`)
     #[arg(long, default_value_t = 5)]
     pub(crate) pairs: usize,
+    /// Rate after the restart as a share of that in the last tenth of the fill, like 0.5
+    #[arg(long, conflicts_with = "rate")]
+    pub(crate) rate_share: Option<f64>,
 }
 
 #[derive(Debug, Args)]
