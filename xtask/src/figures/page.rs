@@ -7,26 +7,31 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use super::figure::{Bound, Measured};
+use super::runs::PLOTS;
+use super::table::{MEASUREMENTS, Measurement};
 
 const PAGE: &str = "docs/reference/performance.md";
 const BEGIN: &str = "<!-- Begin of the figures -->\n";
 const END: &str = "<!-- End of the figures -->";
+const FIGURES_HEAD: &str =
+    "| requirement | figure | value | bound | result | measurement |\n|---|---|---|---|---|---|\n";
+const METHODS_HEAD: &str = "| measurement | runs of `cargo xtask bench` | taken |\n|---|---|---|\n";
 
 /// Returns the figures as a table in Markdown.
 pub(super) fn table(results: &[Measured<'_>]) -> String {
-    let head = "| requirement | figure | value | bound | result | measurement |\n|---|---|---|---|---|---|\n";
-    std::iter::once(head.to_owned()).chain(results.iter().map(row)).collect()
+    std::iter::once(FIGURES_HEAD.to_owned()).chain(results.iter().map(row)).collect()
 }
 
-/// Writes the table into the page, and copies the plots beside it. `machine` is the description in a report.
+/// Replaces the rows of one measurement in the page, and copies its plots beside it. `machine` is the description in a report.
 pub(super) fn write(
     root: &Path,
-    table: &str,
+    measurement: &Measurement,
+    results: &[Measured<'_>],
     machine: &Value,
     plots: impl Iterator<Item = PathBuf>,
 ) -> Result<()> {
     let page = root.join(PAGE);
-    let text = with_figures(&fs::read_to_string(&page)?, table, machine);
+    let text = with_figures(&fs::read_to_string(&page)?, measurement, results, machine);
     fs::write(&page, text.with_context(|| format!("{PAGE} lacks `{}` or `{END}`", BEGIN.trim()))?)?;
     for plot in plots {
         fs::copy(&plot, page.with_file_name(plot.file_name().unwrap_or_default()))?;
@@ -34,14 +39,39 @@ pub(super) fn write(
     Ok(())
 }
 
-fn with_figures(page: &str, table: &str, machine: &Value) -> Option<String> {
+/// Returns the page with new rows for `taken`. The other measurements keep theirs, unless they no longer exist.
+fn with_figures(
+    page: &str,
+    taken: &Measurement,
+    results: &[Measured<'_>],
+    machine: &Value,
+) -> Option<String> {
     let (before, rest) = page.split_once(BEGIN)?;
-    let (_, after) = rest.split_once(END)?;
+    let (earlier, after) = rest.split_once(END)?;
+    let mut figures = FIGURES_HEAD.to_owned();
+    let mut methods = METHODS_HEAD.to_owned();
+    for Measurement { name, .. } in MEASUREMENTS {
+        if *name == taken.name {
+            figures.extend(results.iter().map(row));
+            methods.push_str(&method_row(taken, machine));
+        } else {
+            let cell = format!("| `{name}` |");
+            figures.extend(earlier.split_inclusive('\n').filter(|line| line.trim_end().ends_with(&cell)));
+            methods.extend(earlier.split_inclusive('\n').filter(|line| line.starts_with(&cell)));
+        }
+    }
+    Some(format!("{before}{BEGIN}{figures}\n{methods}{END}{after}"))
+}
+
+fn method_row(measurement: &Measurement, machine: &Value) -> String {
+    let quoted = |(_, command): &(&str, &str)| format!("`{}`", command.replace(PLOTS, ""));
+    let commands = measurement.runs.iter().map(quoted).collect::<Vec<_>>().join(", ");
     let date = machine["date"].as_str().unwrap_or_default();
     let processor = machine["processor"].as_str().unwrap_or_default();
-    let method =
-        format!("{date}; {processor}, {} processors, {} GiB.", machine["cores"], machine["memory_gib"]);
-    Some(format!("{before}{BEGIN}{method}\n\n{table}{END}{after}"))
+    format!(
+        "| `{}` | {commands} | {date}; {processor}, {} processors, {} GiB |\n",
+        measurement.name, machine["cores"], machine["memory_gib"]
+    )
 }
 
 fn row(result: &Measured<'_>) -> String {
@@ -72,34 +102,38 @@ fn number(value: f64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::figure::{Figure, Formula};
+    #![allow(clippy::unwrap_used)]
+
+    use serde_json::json;
+
     use super::*;
 
-    #[test]
-    fn figures_replace_only_the_text_between_the_marks() {
-        let figure = Figure {
-            requirement: "NFR-2",
-            what: "ms",
-            formula: Formula::Value(""),
-            bound: Bound::AtMost(10.0),
-        };
-        let table =
-            table(&[Measured { measurement: "cluster", figure: &figure, values: vec![0.5, 12.34, 200.4] }]);
-        assert!(
-            table.ends_with("| NFR-2 | ms | 12.3 (0.5 to 200) | at most 10 | **fail** | `cluster` |\n"),
-            "{table}"
-        );
-        let machine =
-            serde_json::json!({"date": "2027-01-01", "processor": "Xeon", "cores": 2, "memory_gib": 8});
-        let written = with_figures(&format!("above\n{BEGIN}old\n{END}\nbelow"), &table, &machine);
-        let method = "2027-01-01; Xeon, 2 processors, 8 GiB.";
-        assert_eq!(written, Some(format!("above\n{BEGIN}{method}\n\n{table}{END}\nbelow")));
+    /// Returns `page` with these values for the first figure of the measurement at `place`.
+    fn written(page: &str, place: usize, values: &[f64], date: &str) -> String {
+        let taken = &MEASUREMENTS[place];
+        let result = Measured { measurement: taken.name, figure: &taken.figures[0], values: values.to_vec() };
+        let machine = json!({"date": date, "processor": "Xeon", "cores": 2, "memory_gib": 8});
+        with_figures(page, taken, &[result], &machine).unwrap()
     }
 
     #[test]
-    fn page_has_both_marks() -> Result<()> {
-        let page = fs::read_to_string(crate::repository_root().join(PAGE))?;
-        assert!(with_figures(&page, "", &Value::Null).is_some());
-        Ok(())
+    fn measurement_replaces_only_its_own_rows_between_the_marks() {
+        let empty = format!("above\n{BEGIN}| gone | `former` |\n{END}\nbelow");
+        let with_second = written(&empty, 1, &[0.5, 123.4, 200.4], "2027-01-01");
+        assert!(with_second.contains("| 123 (0.5 to 200) | at most 50 | **fail** | `latency` |\n"));
+        assert!(with_second.contains("| 2027-01-01; Xeon, 2 processors, 8 GiB |\n"));
+        assert!(with_second.starts_with("above\n") && with_second.ends_with("\nbelow"));
+        assert!(!with_second.contains("former"));
+
+        let with_both = written(&with_second, 0, &[7.0], "2027-01-02");
+        let with_first = written(&written(&empty, 1, &[9.0], "2026-01-01"), 0, &[7.0], "2027-01-02");
+        assert_eq!(written(&with_first, 1, &[0.5, 123.4, 200.4], "2027-01-01"), with_both);
+        assert!(with_both.find("| 7 | at most 100 | pass |").unwrap() < with_both.find("**fail**").unwrap());
+    }
+
+    #[test]
+    fn page_has_both_marks() {
+        let page = fs::read_to_string(crate::repository_root().join(PAGE)).unwrap();
+        assert_ne!(written(&page, 0, &[0.125], "2000-01-01"), page);
     }
 }

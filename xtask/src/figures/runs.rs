@@ -14,7 +14,7 @@ use crate::{build, process, soak};
 /// The word in a command that stands for the binary of the last release.
 const PREVIOUS: &str = "PREVIOUS";
 /// The beginning of a word in a command that names a plot.
-const PLOTS: &str = "PLOTS/";
+pub(super) const PLOTS: &str = "PLOTS/";
 
 pub(super) struct Runs<'a> {
     root: &'a Path,
@@ -24,19 +24,21 @@ pub(super) struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    /// Builds the programs, and opens the folder of their reports.
+    /// Builds the programs, and opens the folder of their reports. It gets copies of them, which no later build replaces.
     pub(super) fn open(root: &'a Path) -> Result<Self> {
-        let iris = build::shipped_program(root, "iris")?;
-        let scenarios = iris.with_file_name("iris-scenarios");
-        let folder = process::target_directory(root).join("figures").join(short_hash(&fs::read(&iris)?));
+        let built = build::shipped_program(root, "iris")?;
+        let folder = process::target_directory(root).join("figures").join(short_hash(&fs::read(&built)?));
         fs::create_dir_all(&folder)?;
+        let iris = copy_program(&built, &folder.join("iris"))?;
+        let scenarios =
+            copy_program(&built.with_file_name("iris-scenarios"), &folder.join("iris-scenarios"))?;
         Ok(Self { root, iris, scenarios, folder })
     }
 
-    /// Returns the plots that the runs have drawn.
-    pub(super) fn plots(&self) -> impl Iterator<Item = PathBuf> {
-        let files = fs::read_dir(&self.folder).into_iter().flatten().flatten().map(|entry| entry.path());
-        files.filter(|file| file.extension().is_some_and(|ending| ending == "svg"))
+    /// Returns the plots that the runs of a measurement draw.
+    pub(super) fn plots(&self, measurement: &Measurement) -> impl Iterator<Item = PathBuf> {
+        let words = measurement.runs.iter().flat_map(|(_, command)| command.split(' '));
+        words.filter_map(|word| Some(self.folder.join(word.strip_prefix(PLOTS)?)))
     }
 
     /// Returns the reports of all rounds. Every second round takes the runs in reverse, so that a machine that slows down favours
@@ -92,6 +94,14 @@ impl<'a> Runs<'a> {
         }
         Ok(())
     }
+}
+
+/// Copies a program by way of another name, because a file cannot be written while it runs. Returns `to`.
+fn copy_program(from: &Path, to: &Path) -> Result<PathBuf> {
+    let unfinished = to.with_extension("unfinished");
+    fs::copy(from, &unfinished)?;
+    fs::rename(unfinished, to)?;
+    Ok(to.to_owned())
 }
 
 fn short_hash(bytes: &[u8]) -> String {

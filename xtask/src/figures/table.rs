@@ -252,6 +252,50 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         }],
     },
     Measurement {
+        name: "full-store",
+        is_short: false,
+        rounds: 1,
+        runs: &[("run", "fill --spawn --messages 50000000 --pairs 0 --rate-share 0.5 --seconds 30")],
+        figures: &[
+            Figure {
+                requirement: "NFR-5",
+                what: "`fill` of 50 million: bytes on disk for a message",
+                formula: Value("run.stored_bytes_per_message"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-5",
+                what: "the rate of its last tenth against the first",
+                formula: Value("run.last_tenth_to_first"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-8",
+                what: "seconds until that server is ready after `kill -9`",
+                formula: Value("run.ready_seconds_after_kill"),
+                bound: AtMost(30.0),
+            },
+            Figure {
+                requirement: "ARC-8",
+                what: "messages a second then offered to empty caches: half of the last rate",
+                formula: Value("run.after_restart.offered_per_second"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "ARC-8",
+                what: "pages of history that are refused meanwhile",
+                formula: Value("run.after_restart.pages_refused"),
+                bound: AtMost(0.0),
+            },
+            Figure {
+                requirement: "ARC-8",
+                what: "P99 of a page that is not in memory, ms",
+                formula: Value("run.after_restart.cold_page_ms.p99"),
+                bound: Bound::None,
+            },
+        ],
+    },
+    Measurement {
         name: "overload",
         is_short: false,
         rounds: 1,
@@ -302,7 +346,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         name: "soak",
         is_short: false,
         rounds: 1,
-        runs: &[("run", "soak --hours 2 --mixed")],
+        runs: &[("run", "soak --hours 2 --mixed --plot PLOTS/soak.svg")],
         figures: &[
             Figure {
                 requirement: "TST-3",
