@@ -6,6 +6,7 @@ use std::os::fd::OwnedFd;
 
 use iris_types::Monotonic;
 use rustix::event::epoll::{self, EventData, EventFlags};
+use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::io::Errno;
 use rustix::net::{SocketFlags, accept_with, sockopt};
 
@@ -20,13 +21,15 @@ pub(crate) struct Acceptor {
     token: u64,
     service: Service,
     is_watched: bool,
+    /// `true` until no client waits for the first time. Until then, connections can be from before the server's start.
+    is_catching_up: bool,
     pause_until: Monotonic,
 }
 
 impl Acceptor {
     pub(crate) fn new(socket: OwnedFd, token: u64, service: Service, epoll: &OwnedFd) -> io::Result<Self> {
         epoll::add(epoll, &socket, EventData::new_u64(token), EventFlags::IN)?;
-        Ok(Self { socket, token, service, is_watched: true, pause_until: Monotonic(0) })
+        Ok(Self { socket, token, service, is_watched: true, is_catching_up: true, pause_until: Monotonic(0) })
     }
 
     /// Returns the protocol that clients speak on this listener: Iris frames, or HTTP for the web client.
@@ -39,6 +42,8 @@ impl Acceptor {
     pub(crate) fn accept(&mut self, now: Monotonic) -> Option<OwnedFd> {
         loop {
             match accept_with(&self.socket, SocketFlags::NONBLOCK | SocketFlags::CLOEXEC) {
+                // Attempts that their clients gave up during a restart must not use up the limit of their address.
+                Ok(socket) if self.is_catching_up && self.is_given_up(&socket) => {}
                 Ok(socket) => {
                     // Without this option, the kernel delays a small answer until the client has acknowledged the
                     // previous packet.
@@ -47,13 +52,23 @@ impl Acceptor {
                 }
                 // The connection was closed before it was accepted, or the call was interrupted.
                 Err(Errno::CONNABORTED | Errno::INTR | Errno::PROTO | Errno::PERM) => {}
-                Err(Errno::WOULDBLOCK) => return None,
+                Err(Errno::WOULDBLOCK) => {
+                    self.is_catching_up = false;
+                    return None;
+                }
                 Err(error) => {
                     self.pause(error, now);
                     return None;
                 }
             }
         }
+    }
+
+    /// Returns `true` if the peer has stopped sending, so that no TLS handshake can succeed.
+    fn is_given_up(&self, socket: &OwnedFd) -> bool {
+        let needs_tls = !matches!(self.service, Service::LoopbackHttp(_));
+        let mut sockets = [PollFd::new(socket, PollFlags::RDHUP)];
+        needs_tls && poll(&mut sockets, Some(&Timespec::default())).is_ok_and(|ready| ready > 0)
     }
 
     /// Turns epoll's reports of new connections on or off. They are on if the event loop has room for another

@@ -383,6 +383,8 @@ fn clients_that_come_during_a_restart_are_served_by_the_next_edge_with_more_or_f
     let address = world.address();
     for event_loops in [3, 1] {
         drop(world);
+        // These attempts are given up. They are more than the address may make.
+        (0..500).for_each(|_| drop(std::net::TcpStream::connect(address).unwrap()));
         let waiting: Vec<_> = (0..50).map(|_| std::net::TcpStream::connect(address).unwrap()).collect();
         world = World::keeping(address, event_loops, kept());
         world.wait_for("all that have waited", |statistics| statistics.connections == waiting.len() as u64);

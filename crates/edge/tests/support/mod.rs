@@ -141,9 +141,10 @@ impl World {
         Self::start(Setup { admission, proxies, ..Setup::default() }, |core| core)
     }
 
-    /// Starts an edge whose listening sockets outlast it.
+    /// Starts an edge with the default limits, whose listening sockets outlast it.
     pub fn keeping(address: SocketAddr, event_loops: u16, kept: KeptSockets) -> Self {
-        Self::start(Setup { address, event_loops, kept, ..Setup::default() }, |core| core)
+        let admission = AdmissionLimits::default();
+        Self::start(Setup { address, event_loops, kept, admission, ..Setup::default() }, |core| core)
     }
 
     /// Starts an edge in one of several regions.
