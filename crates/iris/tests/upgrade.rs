@@ -194,6 +194,27 @@ fn prepared_upgrade_copies_no_run_again_and_has_what_was_sent_meanwhile() {
 }
 
 #[test]
+fn prepared_backups_displace_no_backup_of_an_earlier_upgrade() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = with_backup(folder.path());
+    std::fs::remove_file(server.file("data/last-backup")).unwrap();
+    let backups = server.file("data/upgrade-backups");
+    record_earlier_version(&server);
+    server.start();
+    let way_back = names(&backups).remove(0);
+    for _ in 0..3 {
+        assert_eq!(command(&server, &["upgrade", "--prepare"]).0, Some(0));
+    }
+    let prepared = names(&backups);
+    assert!(prepared.len() == 2 && prepared[0] == way_back, "{prepared:?}");
+    assert_eq!(server.stop(), Some(0));
+    record_earlier_version(&server);
+    server.start();
+    let kept = names(&backups);
+    assert!(kept.len() == 2 && kept[0] == way_back && kept[1] != prepared[1], "{kept:?}");
+}
+
+#[test]
 fn directory_of_the_operator_may_have_the_name_of_the_one_beside_the_data() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = with_backup(folder.path());

@@ -31,6 +31,8 @@ use crate::storage::data_key;
 pub(super) const LIST: &str = "list";
 const FIRST_LINE: &str = "iris backup 1";
 const INCOMPLETE: &str = "-incomplete";
+/// Name of an empty file in the folder of a backup that was only made so that the next one has little to copy.
+const PRELIMINARY: &str = "preliminary";
 const TIME: &str = "%Y-%m-%dT%H-%M-%S%.3fZ";
 
 /// Name of each finished backup, with the list of its files, or with an error if that list is damaged or of another
@@ -185,6 +187,17 @@ impl BackupDirectory {
         fs::rename(self.folder(name), self.folder(&incomplete))?;
         self.disk.sync_directory("")?;
         Ok(incomplete)
+    }
+
+    /// Marks a backup as one that [`Self::remove_preliminary`] removes.
+    pub(super) fn mark_preliminary(&self, name: &str) -> Result<()> {
+        write_private(&self.folder(name).join(PRELIMINARY), &[])
+    }
+
+    /// Removes the preliminary backups, but not their run files.
+    pub(super) fn remove_preliminary(&self) -> Result<()> {
+        let is_preliminary = |name: &&String| self.folder(name).join(PRELIMINARY).exists();
+        self.names(true)?.iter().filter(is_preliminary).try_for_each(|name| self.remove(name))
     }
 
     /// Returns the files of all finished backups, so that a new backup need not copy them again. Skips backups whose

@@ -23,6 +23,14 @@ use crate::version::THIS_BUILD;
 /// path, so that a copy of the data never adds to the backups of the original by itself.
 const LAST_BACKUP: &str = "last-backup";
 
+/// The purpose of a backup in `OWN_BACKUPS`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    /// It leaves little to copy for the next backup, which replaces it.
+    Preliminary,
+    WayBack,
+}
+
 impl Source {
     /// Makes a backup if another build has served the data last, or if their format is about to rise from `outdated`.
     /// Then records this build. Returns `true` if it has made a backup.
@@ -81,7 +89,7 @@ impl Source {
                     "the server knows no directory for backups, and its own disk has too little room: make one with `iris backup --config FILE --to DIRECTORY`"
                 )
             }
-            None => self.back_up_beside_data(STATE)?,
+            None => self.back_up_beside_data(STATE, Purpose::Preliminary)?,
         }
         Ok("most of the backup is made: the next version copies only what is new at its start".to_owned())
     }
@@ -135,8 +143,10 @@ impl Source {
 
     /// Makes a backup in `known`, or else in `OWN_BACKUPS`. Returns `false` after a failure, which it logs.
     fn try_to_back_up(&self, known: Option<PathBuf>, state: &str) -> bool {
-        let result =
-            known.map_or_else(|| self.back_up_beside_data(state), |to| self.back_up_into(&to, state));
+        let result = known.map_or_else(
+            || self.back_up_beside_data(state, Purpose::WayBack),
+            |to| self.back_up_into(&to, state),
+        );
         if let Err(error) = &result {
             tracing::warn!(
                 "there is no backup to go back to: {error:#}; make one with `iris backup --config FILE --to DIRECTORY`"
@@ -150,11 +160,11 @@ impl Source {
         if BackupDirectory::open(to)?.names(true)?.is_empty() {
             bail!("the earlier backups are not in {}", to.display());
         }
-        self.write_and_log(to, state)
+        self.write_and_log(to, state).map(drop)
     }
 
     /// Makes a backup in `OWN_BACKUPS`, if that takes at most half of the room that the server has left.
-    fn back_up_beside_data(&self, state: &str) -> Result<()> {
+    fn back_up_beside_data(&self, state: &str, purpose: Purpose) -> Result<()> {
         let needed = self.bytes_of_a_copy()?;
         if needed > self.room()? / 2 {
             bail!(
@@ -163,9 +173,15 @@ impl Source {
             );
         }
         let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
-        let written = self.write_and_log(&to, state);
+        let written = self.write_and_log(&to, state).and_then(|(backups, written)| {
+            if written.lost.is_empty() {
+                backups.remove_preliminary()?;
+            }
+            if purpose == Purpose::Preliminary { backups.mark_preliminary(&written.name) } else { Ok(()) }
+        });
+        let keep = UPGRADE_BACKUPS_MAX + u32::from(purpose == Purpose::Preliminary || written.is_err());
         // This also removes the run files that a failed backup has copied.
-        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.list_keys()?)) {
+        match BackupDirectory::make(&to).and_then(|all| all.prune(keep, &self.list_keys()?)) {
             Ok(0) => {}
             Ok(removed) => tracing::info!(
                 "older backups removed from {}, which keeps the last {UPGRADE_BACKUPS_MAX}: {removed}",
@@ -181,19 +197,20 @@ impl Source {
         Ok(())
     }
 
-    /// Adds a backup to the directory `to`. `state` describes the data for the log.
-    fn write_and_log(&self, to: &Path, state: &str) -> Result<()> {
+    /// Adds a backup to the directory `to`. `state` describes the data for the log. Returns the directory, still locked.
+    fn write_and_log(&self, to: &Path, state: &str) -> Result<(BackupDirectory, Written)> {
         tracing::info!("making a backup of the data {state} in {}", to.display());
-        let (_, Written { name, copied, lacking, lost, .. }) = self.write_next(to)?;
+        let (backups, written) = self.write_next(to)?;
+        let Written { name, copied, lacking, lost, .. } = &written;
         tracing::info!("backup {name} in {} has the data {state}: {copied}", to.display());
         if let Some(lacking) = lacking {
             tracing::error!("the backup {name} has all messages, but {lacking}");
         }
         // Damage that harms some users must not keep the server from serving the others.
         if !lost.is_empty() {
-            tracing::error!("the backup {name} lacks what the server has lost:{}", listed(&lost));
+            tracing::error!("the backup {name} lacks what the server has lost:{}", listed(lost));
         }
-        Ok(())
+        Ok((backups, written))
     }
 }
 
