@@ -34,6 +34,10 @@ fn sizes_follow_the_machine_unless_they_are_given_or_would_take_connections() {
     let given = DEFAULT.replace("# workers = 1", "workers = 2").replace("# readers = 4", "readers = 3");
     let given = parse(&given.replace("# dirty_bytes = 88080384", "dirty_bytes = 9")).sizes(machine);
     assert_eq!((given.workers, given.readers, given.memory.dirty_bytes), (2, 3, 9));
+    assert_eq!(
+        parse(&DEFAULT.replace("# dirty_bytes = 88080384", "dirty_bytes = 9")).sizes(machine).workers,
+        1
+    );
     assert!(error(&DEFAULT.replace("# readers = 4", "readers = 0")).ends_with("readers: 1 to 128"));
 
     let mut on_database = parse(DEFAULT);

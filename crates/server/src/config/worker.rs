@@ -60,6 +60,14 @@ impl Worker {
         self.workers.unwrap_or(1)
     }
 
+    /// Returns the number of workers of a server on files. It does not follow the machine if that would multiply a given size.
+    fn workers_on_files(&self, machine: Machine) -> u16 {
+        let has_size_of_each =
+            self.dirty_bytes.is_some() || self.log_tail_bytes.is_some() || self.state_cache_bytes.is_some();
+        let suitable = if has_size_of_each { 1 } else { machine.workers().min(self.vnodes as usize) };
+        self.workers.unwrap_or_else(|| u16::try_from(suitable).unwrap_or(1))
+    }
+
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
         if iris_types::placement::VnodeCount::new(self.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
@@ -81,9 +89,8 @@ impl Config {
     pub(crate) fn sizes(&self, machine: Machine) -> Sizes {
         let worker = &self.worker;
         let is_on_files = self.storage.postgres.is_none();
-        let suitable = u16::try_from(machine.workers().min(worker.vnodes as usize)).unwrap_or(1);
         let workers =
-            if is_on_files { worker.workers.unwrap_or(suitable) } else { worker.workers_on_database() };
+            if is_on_files { worker.workers_on_files(machine) } else { worker.workers_on_database() };
         let memory = machine.memory_sizes(workers.into(), is_on_files);
         Sizes {
             workers,
