@@ -133,7 +133,7 @@ eventually logged 'has the data as version 0.0.1 left them'
 send 'after the upgrade'
 refuses_nobody inside 'systemctl restart iris'
 # The sockets of the old address must not keep the server from taking their port for a new one.
-inside "cp /etc/iris/iris.toml iris.toml; sed -i 's/\[::\]:443/0.0.0.0:443/' /etc/iris/iris.toml; ! cmp -s /etc/iris/iris.toml iris.toml"
+inside "cp /etc/iris/iris.toml iris.toml; printf '\n[server]\nlisten = \"0.0.0.0:443\"\n' >>/etc/iris/iris.toml"
 inside 'systemctl restart iris; cat iris.toml >/etc/iris/iris.toml; systemctl restart iris'
 [[ $(inside 'systemctl show --value --property NRestarts iris') == 0 ]]
 
