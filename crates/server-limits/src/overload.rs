@@ -40,8 +40,8 @@ pub const REPORTED_ROOM_MS_MAX: u64 = 1_000;
 pub const LINK_BACKLOG_MS_MAX: u64 = 3_000;
 /// Number of requests that may wait there, however few the core has answered recently.
 pub const LINK_BACKLOG_MIN: usize = BULK_CAPACITY_MIN;
-/// Number of requests for pages of history that an event loop passes on in a second at level 4. They take about a hundredth of a
-/// worker's time, because it serves only those that it has in memory.
+/// Number of requests for pages of history that an event loop passes on in a second at level 4. Those of one loop take about a
+/// hundredth of a worker's time, because it serves only those that it has in memory.
 pub const OVERLOAD_PAGES_PER_SECOND: u32 = 200;
 /// Milliseconds for which receipts are gathered at the levels that delay them.
 pub const DELAYED_RECEIPTS_MS: u64 = 30_000;

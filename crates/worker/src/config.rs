@@ -88,7 +88,8 @@ pub struct WorkerLimits {
     pub gathered_bytes_max: usize,
     /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
-    /// Longest time in milliseconds for which receipts, cursors and confirms wait for a commit that something else needs.
+    /// Longest time in milliseconds for which receipts, cursors and confirms wait for a commit that something else needs. It
+    /// also limits how much later their timers may fire, to share a turn.
     pub ride_ms: u64,
     pub pacing: Pacing,
     /// Milliseconds after which an unfinished append counts as a stall of the storage. `None` for a database, during

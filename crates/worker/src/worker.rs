@@ -270,12 +270,14 @@ impl Worker {
         if cx.lifecycle.is_serving() {
             apply_waiting_forwards(vnodes, cx);
         }
-        ride_along_if(true, cx, |cx| run_due_acks(vnodes, cx));
+        // A vnode that leaves is unserved until its last commit.
+        let rides = vnodes.leaving.is_empty();
+        ride_along_if(rides, cx, |cx| run_due_acks(vnodes, cx));
         if cx.lifecycle.is_serving() {
             deliver_readable(vnodes, cx);
             resume_receipts(vnodes, cx);
             load_unsent_receipts(vnodes, cx);
-            ride_along_if(true, cx, |cx| send_group_receipts(vnodes, cx));
+            ride_along_if(rides, cx, |cx| send_group_receipts(vnodes, cx));
             maintain_presence(vnodes, cx);
             answer_late_pages(vnodes, cx);
             read_held_messages(vnodes, cx);

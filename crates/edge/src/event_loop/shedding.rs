@@ -60,7 +60,7 @@ impl EventLoop {
         let load = self.context.own_load.higher(self.core.load_for(message));
         let key = key_of(*session);
         let now = self.context.now;
-        // The worker refuses the page unless it has it in memory.
+        // A worker that is at this level, too, refuses the page unless it has it in memory.
         if load.level == Level::ShedsReads
             && matches!(request, Request::ReadHistory(_))
             && self.page_allowance.take(now.monotonic)

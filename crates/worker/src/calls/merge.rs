@@ -33,11 +33,12 @@ fn merge_runs(
     // A large merge would evict blocks from the cache that are read often.
     let is_small = plan.bytes <= cached_run_bytes_max;
     let blocks = EngineBlocks { runs: engine.runs.as_ref(), cache: is_small.then_some(cache) };
+    // The users' rows are among those blocks.
     let cached = EngineBlocks { runs: engine.runs.as_ref(), cache: Some(cache) };
     let mut trimmed = TrimmedOffsets { runs: &runs, blocks: cached, user: Vec::new(), offset: Offset::ZERO };
     let mut keep = |key: &[u8], value: &[u8]| match (plan.table, &redaction) {
         (Table::Pending, _) if is_confirmed(key, &stream_ends) => RowFate::Drop,
-        (Table::Inbox, _) if trimmed.cover(key) => RowFate::Drop,
+        (Table::Inbox, _) if trimmed.covers(key) => RowFate::Drop,
         (Table::Users, _) if AuditId::is_expired(key, today.get()) => RowFate::Drop,
         (table, Some(redaction)) => {
             redaction.rewrite(table, key, value).map_or(RowFate::Keep, RowFate::Replace)
@@ -78,7 +79,7 @@ struct TrimmedOffsets<'a> {
 
 impl TrimmedOffsets<'_> {
     /// Returns `true` if the inbox entry with this key is trimmed.
-    fn cover(&mut self, key: &[u8]) -> bool {
+    fn covers(&mut self, key: &[u8]) -> bool {
         // A row with a damaged key is left for the repair.
         let Some((user, offset)) = rows::split_inbox_key(key) else { return false };
         if self.user != user {

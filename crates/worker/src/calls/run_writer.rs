@@ -17,7 +17,7 @@ pub(super) struct RunWriter<'a> {
 }
 
 impl RunWriter<'_> {
-    /// Runs `work`, and writes the runs that it adds. After an error none of them is left.
+    /// Runs `work`, and writes the runs that it adds. After an error it deletes them, as far as the engine lets it.
     pub(super) fn run<T>(
         engine: &Engine,
         work: impl FnOnce(&mut RunWriter<'_>) -> Result<T, StoreError>,

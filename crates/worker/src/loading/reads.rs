@@ -15,7 +15,7 @@ use crate::pending_calls::CallPurpose;
 
 /// Greatest number of reads that are combined into one call to the engine. A call does them one after the other, and answers
 /// when all are done.
-const READS_PER_CALL_MAX: usize = 32;
+const READS_PER_CALL_MAX: usize = 32; // layout
 
 /// Returns the code with which a request is refused after a failed read.
 pub(crate) const fn refusal_of(error: &TableError) -> ErrorCode {

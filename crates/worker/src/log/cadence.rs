@@ -1,8 +1,8 @@
 //! Decides when the open chunk is appended.
 //!
 //! A commit costs as much as many messages. So a busy worker waits a multiple of the time that its commits take, and one with little
-//! load waits for nothing. Nobody waits for receipts, cursors and confirms: they *ride along* with the next commit that something
-//! else needs, if one is to be expected soon.
+//! load waits for nothing. No person waits for receipts, read markers, cursors and confirms: they *ride along* with the next commit
+//! that something else needs, if one is to be expected soon.
 
 use iris_server_limits::APPEND_INTERVAL_MS_MAX;
 use iris_types::Monotonic;

@@ -151,8 +151,10 @@ fn apply(vnodes: &mut Vnodes, cx: &mut Context, contents: &ChunkContents) {
 
 /// Appends the next chunk if none is in flight and there is something to commit.
 pub(crate) fn start_chunk(cx: &mut Context) {
-    let lingers = cx.log.queued.is_empty()
-        && cx.log.cadence.append_due(&cx.config.limits).is_some_and(|due| cx.clocks.mono < due);
+    // A chunk that takes no more large decisions is as good as full.
+    let is_full = !cx.log.queued.is_empty() || !cx.admission.room.awaiting_chunk.is_empty();
+    let lingers =
+        !is_full && cx.log.cadence.append_due(&cx.config.limits).is_some_and(|due| cx.clocks.mono < due);
     if cx.log.in_flight.is_some() || !cx.log.has_next() || lingers || !cx.lifecycle.has_log {
         return;
     }

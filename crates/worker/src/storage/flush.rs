@@ -81,14 +81,20 @@ fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<Flush
     let before = hosted.active.bytes();
     let mut mem = hosted.take_active();
     hosted.owed_receipts.put_changes(committed, &mut mem);
-    let with_new_cursors = std::mem::take(&mut hosted.users_with_new_cursors);
+    let mut with_new_cursors = std::mem::take(&mut hosted.users_with_new_cursors);
     let mut elided = Vec::new();
-    for slot in with_new_cursors {
-        elided.extend(elide(&vnodes.users, slot, vnode, committed, &mut mem));
+    for slot in &with_new_cursors {
+        elided.extend(elide(&vnodes.users, *slot, vnode, committed, &mut mem));
     }
+    // The next flush looks again at cursors that are not committed yet.
+    with_new_cursors.retain(|slot| {
+        let state = vnodes.users.get(*slot).and_then(|user| user.state.as_ref());
+        state.is_some_and(|state| state.devices_last_change > committed)
+    });
     cx.admission.dirty_bytes += mem.bytes() - before;
     let mem = Arc::new(mem);
     let hosted = vnodes.get_mut(vnode)?;
+    hosted.users_with_new_cursors = with_new_cursors;
     hosted.frozen = Some(Arc::clone(&mem));
     let (age, stream_ends) = (hosted.runs.manifest().next_age(), hosted.stream_ends.clone());
     Some(FlushVnode { vnode, mem, age, elided, stream_ends })

@@ -278,7 +278,7 @@ impl Storage {
             hosted.version = Version(hosted.version.0 + 1);
             hosted.runs = hosted.runs.change(entry.manifest, &written);
             hosted.dedup_horizon = entry.dedup_horizon;
-            // A merge only moves rows between runs, and a read under way keeps its runs.
+            // A merge adds no row, no load keeps what a merge removes, and a read under way keeps its runs.
             hosted.runs_version += u64::from(changes.iter().any(|change| change.merged.is_none()));
             if changes.iter().any(|change| change.unfreezes) {
                 let frozen = hosted.frozen.take();

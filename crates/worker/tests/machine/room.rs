@@ -83,6 +83,18 @@ fn direct_message_does_not_wait_for_a_burst_to_a_large_group() {
 }
 
 #[test]
+fn messages_that_wait_for_a_chunk_wait_for_no_pause_between_commits() {
+    let (mut world, admin, [group, _]) = world_with_large_groups(WorkerLimits::default());
+    world.hold = vec!["append"];
+    let sends = burst(&mut world, &admin, group, 40);
+    world.run();
+    world.pass(20);
+    // Without time passing, only the last chunk may be left.
+    world.release();
+    assert!(count_answers(&world, &sends) > 30);
+}
+
+#[test]
 fn large_groups_take_turns_while_one_keeps_sending() {
     let (mut world, admin, [busy, quiet]) = world_with_large_groups(WorkerLimits::default());
     world.hold = vec!["append"];
