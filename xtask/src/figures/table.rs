@@ -241,8 +241,8 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         is_short: false,
         rounds: 1,
         runs: &[
-            ("new", "with fill --spawn --messages 10000000"),
-            ("old", "with --iris PREVIOUS fill --spawn --messages 10000000"),
+            ("new", "with fill --spawn --messages 10000000 --pairs 0"),
+            ("old", "with --iris PREVIOUS fill --spawn --messages 10000000 --pairs 0"),
         ],
         figures: &[Figure {
             requirement: "NFR-5",

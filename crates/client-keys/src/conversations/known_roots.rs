@@ -49,9 +49,9 @@ impl KnownRoots {
         }
     }
 
-    /// Records that the key event `number` is not the one whose root key the device has had. Returns `false` if it had none.
+    /// Records that the key event `number` is not the one whose root key the device has had. Returns `true` if that is news.
     pub(super) fn lose(&mut self, number: KeyEventNumber) -> bool {
-        let Some(hash) = self.hashes.remove(&number) else { return false };
+        let Some(hash) = self.hashes.remove(&number) else { return false }; // It had no such root key.
         self.lost.push_back((number, hash));
         if self.lost.len() > ASKED_ROOT_KEYS_MAX {
             self.lost.pop_front();
