@@ -34,6 +34,10 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
 pub const BLOCK_CACHE_BYTES: usize = 42 * 1_024 * 1_024;
+/// Number of inbox entries from which on those that a device has yet to read are a *backlog*.
+pub const BACKLOG_ENTRIES_MIN: u64 = 1_000;
+/// Most bytes of the block cache that the rows of backlogs take. Those of a small cache take an eighth.
+pub const BACKLOG_CACHE_BYTES_MAX: usize = 16 * 1_024 * 1_024;
 /// Default of the further memory for the indexes and Bloom filters of runs, in bytes. A conversation takes about two
 /// bytes, so only a very large store fills it.
 pub const INDEX_CACHE_BYTES: usize = 128 * 1_024 * 1_024;

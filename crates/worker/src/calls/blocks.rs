@@ -4,11 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
+use iris_server_limits::BACKLOG_CACHE_BYTES_MAX;
 use iris_store::{Runs, StoreError};
 use iris_tables::{BlockCache, BlockError, BlockKind, Blocks, BuiltRun, unpack};
 use iris_types::{BlockRef, RunName};
 
 const CACHE_SHARDS: usize = 16;
+/// The rows of backlogs take at most one part in so many of a cache.
+const BACKLOG_DIVISOR: usize = 8; // layout
 
 /// Cache of decoded run blocks. The threads that carry out calls fill it. A worker looks into it before it asks for a
 /// read, through [`Blocks`]: a block that is not cached is reported as missing, so the worker never waits for the disk.
@@ -16,8 +19,23 @@ const CACHE_SHARDS: usize = 16;
 /// Clones share the same blocks. The default is a cache that keeps nothing.
 #[derive(Clone, Debug, Default)]
 pub struct SharedCache {
-    shards: Arc<[Mutex<BlockCache>]>,
+    shards: Arc<[Mutex<Shard>]>,
     capacity: usize,
+    /// `true` if the rows that this clone adds are those of a backlog.
+    adds_backlog: bool,
+}
+
+#[derive(Debug)]
+struct Shard {
+    main: BlockCache,
+    /// A device reads its backlog once, from end to end. In `main`, a long one would displace everybody's blocks.
+    backlogs: BlockCache,
+}
+
+impl Shard {
+    fn lookup(&mut self, run: RunName, block: u32) -> Option<&Bytes> {
+        self.main.lookup(run, block).or_else(|| self.backlogs.lookup(run, block))
+    }
 }
 
 impl SharedCache {
@@ -30,12 +48,23 @@ impl SharedCache {
     /// Creates a cache of at most `bytes_max` bytes, and `index_room` further bytes of index blocks.
     #[must_use]
     pub fn with_index_room(bytes_max: usize, index_room: usize) -> Self {
-        let shard =
-            |_| Mutex::new(BlockCache::with_index_room(bytes_max / CACHE_SHARDS, index_room / CACHE_SHARDS));
-        Self { shards: (0..CACHE_SHARDS).map(shard).collect(), capacity: bytes_max }
+        let backlog_bytes = BACKLOG_CACHE_BYTES_MAX.min(bytes_max / BACKLOG_DIVISOR);
+        let capacity = bytes_max - backlog_bytes;
+        let shard = |_| {
+            Mutex::new(Shard {
+                main: BlockCache::with_index_room(capacity / CACHE_SHARDS, index_room / CACHE_SHARDS),
+                backlogs: BlockCache::new(backlog_bytes / CACHE_SHARDS),
+            })
+        };
+        Self { shards: (0..CACHE_SHARDS).map(shard).collect(), capacity, adds_backlog: false }
     }
 
-    /// Returns the greatest size of the cache in bytes, without the room for index blocks.
+    /// Returns a clone for reading backlogs.
+    pub(crate) fn for_backlogs(&self) -> Self {
+        Self { adds_backlog: true, ..self.clone() }
+    }
+
+    /// Returns the greatest size of the cache in bytes, without the room for index blocks and backlogs.
     pub(crate) const fn capacity(&self) -> usize {
         self.capacity
     }
@@ -44,7 +73,9 @@ impl SharedCache {
     pub(crate) fn remove_runs(&self, names: &[RunName]) {
         let names: BTreeSet<RunName> = names.iter().copied().collect();
         for shard in self.shards.iter() {
-            shard.lock().unwrap_or_else(PoisonError::into_inner).remove_runs(|run| names.contains(&run));
+            let mut shard = shard.lock().unwrap_or_else(PoisonError::into_inner);
+            shard.main.remove_runs(|run| names.contains(&run));
+            shard.backlogs.remove_runs(|run| names.contains(&run));
         }
     }
 
@@ -57,7 +88,7 @@ impl SharedCache {
         }
     }
 
-    fn shard(&self, run: RunName, block: u32) -> Option<&Mutex<BlockCache>> {
+    fn shard(&self, run: RunName, block: u32) -> Option<&Mutex<Shard>> {
         let mixed = usize::from(run.0[0]) ^ block as usize;
         self.shards.get(mixed % CACHE_SHARDS)
     }
@@ -69,7 +100,10 @@ impl SharedCache {
 
     fn insert(&self, run: RunName, block: u32, kind: BlockKind, bytes: Bytes) {
         if let Some(shard) = self.shard(run, block) {
-            shard.lock().unwrap_or_else(PoisonError::into_inner).insert(run, block, kind, bytes);
+            let mut shard = shard.lock().unwrap_or_else(PoisonError::into_inner);
+            let is_of_backlog = self.adds_backlog && kind == BlockKind::Rows;
+            let cache = if is_of_backlog { &mut shard.backlogs } else { &mut shard.main };
+            cache.insert(run, block, kind, bytes);
         }
     }
 }
@@ -142,5 +176,25 @@ impl EngineBlocks<'_> {
             cache.insert(at.run, at.number, kind, block.clone());
         }
         Ok(block)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backlog_keeps_only_its_newest_blocks_and_displaces_no_others() {
+        let cache = SharedCache::new(8 << 20);
+        let block = Bytes::from(vec![0; 16 << 10]);
+        let [history, backlog] = [1, 2].map(|byte| RunName([byte; 16]));
+        (0..100).for_each(|number| cache.insert(history, number, BlockKind::Rows, block.clone()));
+        let for_backlogs = cache.for_backlogs();
+        (0..10_000).for_each(|number| for_backlogs.insert(backlog, number, BlockKind::Rows, block.clone()));
+        let kept = |run| (0..10_000).filter(|number| cache.lookup(run, *number).is_some()).count();
+        assert_eq!(kept(history), 100);
+        assert!(kept(backlog) <= 64 && cache.lookup(backlog, 9_999).is_some());
+        cache.remove_runs(&[backlog]);
+        assert_eq!(kept(backlog), 0);
     }
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::BACKLOG_ENTRIES_MIN;
 use iris_store::{Appended, Change, Compared, Copies, LogEnd, LogInfo, Resolved, RunInfo, StoreError, Value};
 use iris_tables::{
     BuiltRun, Direction, Limit, MemTable, MergePlan, RunMeta, RunSet, Table, TableError, Window, WrittenRun,
@@ -14,6 +15,7 @@ use iris_types::placement::VnodeCount;
 use iris_types::{ChunkId, Epoch, LogId, Offset, Position, RunName, Timestamp, UserId, VnodeId};
 use iris_vnode::message_ids::MessageName;
 use iris_vnode::page::{MessageKey, Row};
+use iris_vnode::rows::split_inbox_key;
 use iris_vnode::stream_ends::StreamEnds;
 
 use crate::calls::members::{Heartbeat, HeartbeatResult};
@@ -299,6 +301,13 @@ impl ReadWhat {
     ) -> Self {
         let to = end_in_runs(memory, &keys.end, direction).clone();
         Self::Range { table, from: keys.start, to, direction, limit, is_dense: true }
+    }
+
+    /// Returns `true` if this reads the beginning of a long range of inbox entries.
+    pub(crate) fn is_backlog(&self) -> bool {
+        let Self::Range { table: Table::Inbox, from, to, .. } = self else { return false }; // Only inboxes have one.
+        let offset = |key: &Bytes| split_inbox_key(key).map(|(_, offset)| offset.0);
+        offset(from).zip(offset(to)).is_some_and(|(from, to)| to.saturating_sub(from) >= BACKLOG_ENTRIES_MIN)
     }
 }
 

@@ -72,7 +72,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         ),
         Work::LoadEachPending(sets) => Outcome::EachPending(load_pending(&sets, engine, &uncached).collect()),
         Work::Trim { log, before } => Outcome::Done(logs.trim(log, before)),
-        Work::Load { reads, owner, .. } => load_as_owner(&reads, owner, engine, &blocks),
+        Work::Load { reads, owner, .. } => load_as_owner(&reads, owner, engine, cache),
         Work::Heartbeat(work) => Outcome::Heartbeat(members::heartbeat(&work, engine)),
         Work::ReadOwnership => Outcome::Ownership(ownership::read_ownership(engine)),
         Work::Fence(logs) => Outcome::Fenced(ownership::fence(&logs, engine)),
@@ -139,8 +139,8 @@ fn check(sets: &[RunSet], engine: &Engine) -> Result<(), TableError> {
 
 /// Reads rows. `owner` is the worker's log if it is a member of a cluster. If a row or run is missing or damaged and
 /// that log is sealed, returns `OwnerSealed` instead, because the vnode's new owner may have replaced the runs.
-fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: &dyn Blocks) -> Outcome {
-    let mut loaded = load_all(reads, blocks);
+fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, cache: &SharedCache) -> Outcome {
+    let mut loaded = load_all(reads, engine, cache);
     let misses = |read: &Read, result: &Result<ReadResult, TableError>| match (&read.what, result) {
         (ReadWhat::Message(_), Ok(ReadResult::Keys(values))) => matches!(values[..], [None]),
         (ReadWhat::MessageWithId(_), Ok(ReadResult::Keys(values))) => {
@@ -169,9 +169,12 @@ fn warm_up(runs: &RunSet, budget: usize, engine: &Engine, cache: &SharedCache) {
     runs.preload(Table::Users, BlockKind::Rows, budget, &blocks);
 }
 
-fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {
+fn load_all(reads: &[Read], engine: &Engine, cache: &SharedCache) -> Loaded {
     let mut loaded = Loaded { results: Vec::with_capacity(reads.len()), pages_of_all_runs: 0 };
     for read in reads {
+        let for_backlogs = read.what.is_backlog().then(|| cache.for_backlogs());
+        let blocks =
+            &EngineBlocks { runs: engine.runs.as_ref(), cache: for_backlogs.as_ref().or(Some(cache)) };
         let result = load(read, blocks, &mut loaded.pages_of_all_runs);
         if read.prefetched_messages > 0
             && let Ok(ReadResult::Rows(state)) = &result
