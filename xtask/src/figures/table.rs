@@ -241,8 +241,8 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         is_short: false,
         rounds: 1,
         runs: &[
-            ("new", "with fill --spawn --messages 10000000 --pairs 0"),
-            ("old", "with --iris PREVIOUS fill --spawn --messages 10000000 --pairs 0"),
+            ("new", "with fill --spawn --messages 10000000"),
+            ("old", "with --iris PREVIOUS fill --spawn --messages 10000000"),
         ],
         figures: &[Figure {
             requirement: "NFR-5",
@@ -366,7 +366,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         name: "regions",
         is_short: false,
         rounds: 1,
-        runs: &[("run", "regions")],
+        runs: &[("run", "regions --cut-seconds 10 --short-cuts 1")],
         figures: &[Figure {
             requirement: "NFR-3",
             what: "P99 of delivery over a delay of 150 ms, ms",
