@@ -173,9 +173,15 @@ impl<T> Mailbox<T> {
     }
 }
 
-/// Returns `true` for a request that the worker only notes for a timer.
+/// Returns `true` for a request whose sender notices no delay of some milliseconds.
 const fn is_patient(message: &ToCore) -> bool {
-    matches!(message, ToCore::Request { request: Request::Acknowledge { .. } | Request::MarkRead(_), .. })
+    matches!(
+        message,
+        ToCore::Request {
+            request: Request::Acknowledge { .. } | Request::MarkRead(_) | Request::Typing { .. },
+            ..
+        }
+    )
 }
 
 /// Returns the greatest number of requests for the next turn. Long turns cost less per request, but nothing interrupts the
@@ -250,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn only_an_acknowledgement_lets_a_reader_sleep_and_only_one_that_wakes_soon() {
+    fn only_a_patient_request_lets_a_reader_sleep_and_only_one_that_wakes_soon() {
         let wakes = |wakes_soon, request| {
             let mailbox = Mailbox::<ToCore>::new();
             mailbox.lock().is_asleep = true;
@@ -265,6 +271,8 @@ mod tests {
         let acknowledge = Request::Acknowledge { up_to: iris_types::Offset(1) };
         assert!(!wakes(true, acknowledge.clone()));
         assert!(wakes(false, acknowledge));
+        let target = iris_types::Target::User(UserId::new("bert").unwrap());
+        assert!(!wakes(true, Request::Typing { target, on: true }));
         assert!(wakes(true, Request::ListDevices));
     }
 
