@@ -26,8 +26,15 @@ const RATE: f64 = 10_000.0;
 /// Measures how many messages per second the server can make durable.
 pub(crate) fn throughput(load: &Load) -> Result<Report> {
     check_body(load)?;
-    let pace = Pace::Closed { window: load.window.max(1) };
-    run(load, &Target::open(load, "")?, "throughput", pace, || Ok(()))
+    throughput_of(load, &Target::open(load, "")?, || Ok(()))
+}
+
+/// Runs the scenario `throughput` against `target`. Calls `sample` when the measured period begins, and when it ends.
+///
+/// # Errors
+/// The server or `sample` has failed.
+pub fn throughput_of(load: &Load, target: &Target, sample: impl FnMut() -> Result<()>) -> Result<Report> {
+    run(load, target, "throughput", Pace::Closed { window: load.window.max(1) }, sample)
 }
 
 /// Sends messages at a fixed rate. Measures how long it takes until the server acknowledges them, and until their

@@ -1,4 +1,4 @@
-//! `cargo xtask bench cluster`: measures a whole cluster on this machine at a fixed rate of messages.
+//! `cargo xtask bench cluster`: measures a whole cluster on this machine at a fixed rate of messages, or at full load.
 //!
 //! The cluster is that of `iris dev --cluster`: an edge, some cores, and three PostgreSQL servers of which two must have
 //! each commit on disk. The cores refuse a database with `fsync` off or without a synchronous standby.
@@ -66,10 +66,12 @@ pub(crate) fn cluster(options: &Cluster, iris: &Path) -> Result<Report> {
     let before = status_with_all_cores(iris, &directory, options.cores)?;
     let parts = Parts::find(&directory.join("cluster"), options.cores, target.pid())?;
     let (clock, mut samples) = (Stopwatch::start(), Vec::new());
-    let mut report = load::latency_of(&load, &target, || {
+    let sample = || {
         samples.push(parts.times(clock)?);
         Ok(())
-    })?;
+    };
+    let measure = if options.batched { load::throughput_of } else { load::latency_of };
+    let mut report = measure(&load, &target, sample)?;
     let after = status(iris, &directory)?;
     let used = samples.last().zip(samples.first()).map(|(last, first)| last.since(first));
     put_times(&mut report, &used.context("no processor times")?, &parts);

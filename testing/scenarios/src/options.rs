@@ -63,6 +63,9 @@ pub(crate) struct Cluster {
     /// Number of cores
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=9))]
     pub(crate) cores: u8,
+    /// Let each connection keep --window messages in flight, instead of sending at a rate
+    #[arg(long, conflicts_with = "rate")]
+    pub(crate) batched: bool,
     /// A line for the section [worker] of the cores, like `linger_ms = 20`. Can be repeated
     #[arg(long, value_name = "SETTING")]
     pub(crate) worker: Vec<String>,

@@ -95,7 +95,7 @@ fn row(result: &Measured<'_>) -> String {
 
 /// Formats a value with about three significant digits.
 fn number(value: f64) -> String {
-    let decimals = [10.0, 100.0].iter().filter(|limit| value < **limit).count();
+    let decimals = [1.0, 10.0, 100.0].iter().filter(|limit| value < **limit).count();
     let text = format!("{value:.decimals$}");
     if decimals > 0 { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }

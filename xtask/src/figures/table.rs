@@ -148,15 +148,23 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         is_short: false,
         rounds: 5,
         runs: &[
-            ("new", "cluster --rate 60000 --connections 200 --seconds 5"),
-            ("old", "cluster --rate 60000 --connections 200 --seconds 5 --iris PREVIOUS"),
+            ("new", "cluster --batched --window 16 --connections 100 --seconds 10"),
+            ("old", "cluster --batched --window 16 --connections 100 --seconds 10 --iris PREVIOUS"),
         ],
-        figures: &[Figure {
-            requirement: "NFR-5",
-            what: "messages a second of a saturated cluster, against the last release",
-            formula: Ratio("new.acked_per_second", "old.acked_per_second"),
-            bound: AtLeast(0.9),
-        }],
+        figures: &[
+            Figure {
+                requirement: "NFR-5",
+                what: "messages a second of a cluster with 16 in flight from each sender",
+                formula: Value("new.acked_per_second"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-5",
+                what: "the same against the last release",
+                formula: Ratio("new.acked_per_second", "old.acked_per_second"),
+                bound: AtLeast(0.9),
+            },
+        ],
     },
     Measurement {
         name: "workers",
@@ -207,7 +215,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
             },
             Figure {
                 requirement: "NFR-5",
-                what: "the worker's share of it, against the last release",
+                what: "`mixed`: the worker's time, against the last release",
                 formula: Ratio("new.workers_cpu_us_per_message", "old.workers_cpu_us_per_message"),
                 bound: AtMost(0.8),
             },
