@@ -42,8 +42,6 @@ impl Acceptor {
     pub(crate) fn accept(&mut self, now: Monotonic) -> Option<OwnedFd> {
         loop {
             match accept_with(&self.socket, SocketFlags::NONBLOCK | SocketFlags::CLOEXEC) {
-                // Attempts that their clients gave up during a restart must not use up the limit of their address.
-                Ok(socket) if self.is_catching_up && self.is_given_up(&socket) => {}
                 Ok(socket) => {
                     // Without this option, the kernel delays a small answer until the client has acknowledged the
                     // previous packet.
@@ -64,11 +62,14 @@ impl Acceptor {
         }
     }
 
-    /// Returns `true` if the peer has stopped sending, so that no TLS handshake can succeed.
-    fn is_given_up(&self, socket: &OwnedFd) -> bool {
+    /// Returns `true` if a connection can be from before the server's start, and its peer has stopped sending, so that no TLS
+    /// handshake can succeed.
+    pub(crate) fn is_given_up(&self, socket: &OwnedFd) -> bool {
         let needs_tls = !matches!(self.service, Service::LoopbackHttp(_));
         let mut sockets = [PollFd::new(socket, PollFlags::RDHUP)];
-        needs_tls && poll(&mut sockets, Some(&Timespec::default())).is_ok_and(|ready| ready > 0)
+        self.is_catching_up
+            && needs_tls
+            && poll(&mut sockets, Some(&Timespec::default())).is_ok_and(|ready| ready > 0)
     }
 
     /// Turns epoll's reports of new connections on or off. They are on if the event loop has room for another

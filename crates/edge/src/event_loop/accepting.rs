@@ -80,6 +80,10 @@ impl EventLoop {
             }
             let service = acceptor.service().clone();
             self.context.totals.accepted += 1;
+            // Attempts that their clients gave up during a restart must not use up the limit of their address.
+            if acceptor.is_given_up(&socket) {
+                continue;
+            }
             // The address has too many connections. The refusal is already counted.
             let Some(place) = self.context.receive_connection(socket.as_fd(), &service) else { continue };
             if self.slab.len() >= self.connections_max
