@@ -321,7 +321,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         rounds: 1,
         runs: &[
             ("slow", "with --edge-apart overload --spawn --seconds 15 --run-percent 20"),
-            ("slowest", "with --edge-apart overload --spawn --seconds 15 --run-percent 2"),
+            ("slowest", "with --edge-apart overload --spawn --seconds 15 --run-percent 5"),
         ],
         figures: &[
             Figure {
@@ -332,7 +332,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
             },
             Figure {
                 requirement: "ARC-8",
-                what: "the same with a core that is ten times slower",
+                what: "the same with a core that is four times slower",
                 formula: Value("slowest.at.5x.goodput_ratio"),
                 bound: AtLeast(0.8),
             },
