@@ -123,7 +123,8 @@ impl Run {
         conversations.sort();
         conversations.dedup();
         let cold = |(sender, other): (usize, UserId)| {
-            let (user, cursor) = (self.names.get(sender)?.clone(), *self.filler.cursors.get(sender)?);
+            let user = self.names.get(sender)?.clone();
+            let cursor = *self.filler.cursors.get(sender)?;
             Some(ColdConversation { user, cursor, other })
         };
         let mut conversations: Vec<_> = conversations.into_iter().filter_map(cold).collect();
