@@ -189,15 +189,16 @@ impl BackupDirectory {
         Ok(incomplete)
     }
 
-    /// Marks a backup as one that [`Self::remove_preliminary`] removes.
+    /// Marks a backup as one that [`Self::remove_preliminary_before`] removes.
     pub(super) fn mark_preliminary(&self, name: &str) -> Result<()> {
         write_private(&self.folder(name).join(PRELIMINARY), &[])
     }
 
-    /// Removes the preliminary backups, but not their run files.
-    pub(super) fn remove_preliminary(&self) -> Result<()> {
-        let is_preliminary = |name: &&String| self.folder(name).join(PRELIMINARY).exists();
-        self.names(true)?.iter().filter(is_preliminary).try_for_each(|name| self.remove(name))
+    /// Removes the preliminary backups that are older than the backup `newest`, but not their run files.
+    pub(super) fn remove_preliminary_before(&self, newest: &str) -> Result<()> {
+        let is_replaced =
+            |name: &&String| name.as_str() < newest && self.folder(name).join(PRELIMINARY).exists();
+        self.names(true)?.iter().filter(is_replaced).try_for_each(|name| self.remove(name))
     }
 
     /// Returns the files of all finished backups, so that a new backup need not copy them again. Skips backups whose

@@ -13,7 +13,7 @@ use iris_types::Format;
 use super::directory::BackupDirectory;
 use super::source::{Source, listed};
 use super::upgrade_files::{FILE, OWN_BACKUPS, is_beside_data, last_version};
-use super::writing::{BackupSource as _, Written};
+use super::writing::{BackupSource as _, Purpose, Written};
 use crate::config::Config;
 use crate::line::Line;
 use crate::version::THIS_BUILD;
@@ -22,14 +22,6 @@ use crate::version::THIS_BUILD;
 /// directory, a zero byte, and the path of the backup directory. No backup contains it, and it does not count at another
 /// path, so that a copy of the data never adds to the backups of the original by itself.
 const LAST_BACKUP: &str = "last-backup";
-
-/// The purpose of a backup in `OWN_BACKUPS`.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Purpose {
-    /// It leaves little to copy for the next backup, which replaces it.
-    Preliminary,
-    WayBack,
-}
 
 impl Source {
     /// Makes a backup if another build has served the data last, or if their format is about to rise from `outdated`.
@@ -160,7 +152,7 @@ impl Source {
         if BackupDirectory::open(to)?.names(true)?.is_empty() {
             bail!("the earlier backups are not in {}", to.display());
         }
-        self.write_and_log(to, state).map(drop)
+        self.write_and_log(to, state, Purpose::WayBack).map(drop)
     }
 
     /// Makes a backup in `OWN_BACKUPS`, if that takes at most half of the room that the server has left.
@@ -173,11 +165,8 @@ impl Source {
             );
         }
         let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
-        let written = self.write_and_log(&to, state).and_then(|(backups, written)| {
-            if written.lost.is_empty() {
-                backups.remove_preliminary()?;
-            }
-            if purpose == Purpose::Preliminary { backups.mark_preliminary(&written.name) } else { Ok(()) }
+        let written = self.write_and_log(&to, state, purpose).and_then(|(backups, written)| {
+            if written.lost.is_empty() { backups.remove_preliminary_before(&written.name) } else { Ok(()) }
         });
         let keep = UPGRADE_BACKUPS_MAX + u32::from(purpose == Purpose::Preliminary || written.is_err());
         // This also removes the run files that a failed backup has copied.
@@ -198,9 +187,9 @@ impl Source {
     }
 
     /// Adds a backup to the directory `to`. `state` describes the data for the log. Returns the directory, still locked.
-    fn write_and_log(&self, to: &Path, state: &str) -> Result<(BackupDirectory, Written)> {
+    fn write_and_log(&self, to: &Path, state: &str, purpose: Purpose) -> Result<(BackupDirectory, Written)> {
         tracing::info!("making a backup of the data {state} in {}", to.display());
-        let (backups, written) = self.write_next(to)?;
+        let (backups, written) = self.write_next(to, purpose)?;
         let Written { name, copied, lacking, lost, .. } = &written;
         tracing::info!("backup {name} in {} has the data {state}: {copied}", to.display());
         if let Some(lacking) = lacking {

@@ -21,6 +21,14 @@ use super::user_files::{CopiedParts, Occasion, UserFiles};
 use crate::config::Config;
 use crate::storage::{REPAIR, Storage, data_key};
 
+/// The purpose of a backup.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// It leaves little to copy for the backup of an upgrade, which replaces it.
+    Preliminary,
+    WayBack,
+}
+
 /// The files and keys of a backup whose data are copied, and whose list is still to be written.
 pub(crate) struct Contents {
     pub(super) files: Vec<BackupFile>,
@@ -96,7 +104,8 @@ pub(crate) trait BackupSource: Send + Sync {
     /// The error says what the operator can do. The next backup continues the work of a failed one. If the store has
     /// lost data, the backup is made all the same, but an error is returned and no older backup is removed.
     fn back_up(&self, to: &Path, keep: Option<u32>) -> Result<String> {
-        let (backups, Written { name, copied, warnings, lacking, lost }) = self.write_next(to)?;
+        let (backups, Written { name, copied, warnings, lacking, lost }) =
+            self.write_next(to, Purpose::WayBack)?;
         if !lost.is_empty() {
             let advice = if self.data_directory().is_some() { REPAIR } else { "restore one of them" };
             bail!(
@@ -122,7 +131,7 @@ pub(crate) trait BackupSource: Send + Sync {
     }
 
     /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
-    fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
+    fn write_next(&self, to: &Path, purpose: Purpose) -> Result<(BackupDirectory, Written)> {
         let data = self.data_directory().and_then(|data| data.canonicalize().ok());
         if data.is_some() && data == to.canonicalize().ok() {
             bail!("{} is the data directory: give another one, best on another disk", to.display());
@@ -142,6 +151,10 @@ pub(crate) trait BackupSource: Send + Sync {
         let done = self.user_files().add_to(&backups, &name, || self.write(&backups, &name, &known));
         let done = done.and_then(|(contents, parts)| {
             backups.write_label(&name, &label)?;
+            // Before it is finished, so that no crash leaves it as one that displaces an older backup.
+            if purpose == Purpose::Preliminary {
+                backups.mark_preliminary(&name)?;
+            }
             finish(&backups, &name, contents, parts)
         });
         if done.is_err() {
