@@ -130,6 +130,22 @@ fn merges_drop_the_entries_that_all_devices_have_acknowledged_after_their_flush(
 }
 
 #[test]
+fn cursor_that_is_committed_after_a_flush_trims_the_inbox_in_the_next() {
+    let mut world = World::new(1, WorkerLimits { flush_interval_ms: 3_000, ..WorkerLimits::default() });
+    world.attach("b");
+    (0..5).for_each(|_| _ = world.send("a", "b", "x"));
+    world.acknowledge("b", 5);
+    world.hold = vec!["append"];
+    world.pass(world.limits.acknowledge_interval_ms);
+    assert_eq!(world.held.len(), 1, "the cursor is being committed");
+    world.pass(world.limits.flush_interval_ms);
+    assert_eq!(world.statistics(|statistics| statistics.flushes), 1);
+    world.release();
+    world.settle();
+    assert_eq!(world.inbox("b", 0), (Some((1, 5)), vec![]));
+}
+
+#[test]
 fn device_without_acknowledgement_keeps_entries() {
     let mut world = World::new(1, WorkerLimits::default());
     world.attach("b");

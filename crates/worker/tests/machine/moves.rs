@@ -1,5 +1,6 @@
 //! Vnodes that move between two members while both serve others.
 
+use iris_server_limits::RIDE_MS_MAX;
 use iris_types::request::{Answer, ReadReceipts, Request};
 use iris_types::{ErrorCode, Seq, Target, Timestamp, VnodeId};
 use iris_worker::{WorkerIndex, WorkerLimits, change_plan};
@@ -50,6 +51,24 @@ fn move_waits_for_no_timer_and_closes_no_connection() {
     world.pass(100);
     assert_eq!((world.owner(vnode), world.closed.len()), (Some(0), 0));
     assert!(matches!(world.attach(&bob), Answer::Attached(attached) if attached.cursor.0 == 1));
+}
+
+#[test]
+fn move_from_a_busy_member_waits_for_no_commit_that_a_cursor_could_ride_on() {
+    let mut world = World::cluster(2, WorkerLimits { ride_ms: RIDE_MS_MAX, ..WorkerLimits::default() });
+    let (bob, carol) = (world.user_of(1, 'b'), world.user_of(1, 'c'));
+    world.attach(&bob);
+    // Ends 100 ms before a heartbeat, at which the member reads the plan.
+    for _ in 0..38 {
+        world.send(&carol, &bob, "hello");
+        world.pass(50);
+    }
+    world.acknowledge(&bob, 38);
+    let vnode = home(&world, &bob);
+    change_plan(&world.engine.engine(), |plan| _ = plan.pins.insert(vnode, WorkerIndex(0))).unwrap();
+    world.pass(100);
+    assert_eq!(world.owner(vnode), Some(0));
+    assert!(matches!(world.attach(&bob), Answer::Attached(attached) if attached.cursor.0 == 38));
 }
 
 #[test]
