@@ -37,7 +37,8 @@ pub const ACKNOWLEDGE_INTERVAL_MS_MIN: u64 = 250;
 /// interval doubles up to this value while acknowledgements keep coming.
 pub const ACKNOWLEDGE_INTERVAL_MS_MAX: u64 = 2_000;
 /// Recent inbox entries of a connected user that are kept in memory, to find the authors who get a receipt when a
-/// device acknowledges entries. If it acknowledges older entries, these are read from storage.
+/// device acknowledges entries. If it acknowledges older entries, these are read from storage. Messages that follow each
+/// other in one conversation count as one.
 pub const RECENT_ENTRIES_PER_USER_MAX: usize = 256;
 /// Milliseconds for which changes of receipt markers in a group are collected before the authors get their receipts.
 pub const GROUP_RECEIPT_INTERVAL_MS: u64 = 1_000;

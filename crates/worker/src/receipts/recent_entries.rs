@@ -3,6 +3,7 @@
 //! handling the message itself.
 
 use std::collections::VecDeque;
+use std::ops::Range;
 
 use iris_server_limits::RECENT_ENTRIES_PER_USER_MAX;
 use iris_types::{ConversationId, InboxItem, Offset, Seq, Target, Timestamp, UserId};
@@ -18,15 +19,25 @@ pub(crate) struct RecentEntries {
     /// Inbox offset that follows the last entry that the cache covers.
     end: Offset,
     /// Messages among these entries whose authors get a receipt, ascending by offset.
-    messages: VecDeque<RecentMessage>,
+    series: VecDeque<Series>,
 }
 
+/// Messages that follow each other both in the inbox and in their conversation. A program can send more of them between two
+/// receipts than the cache could hold one by one.
 #[derive(Debug)]
-struct RecentMessage {
-    offset: Offset,
+struct Series {
+    offsets: Range<Offset>,
     conversation: ConversationId,
     target: Target,
+    /// `seq` of the first message.
     seq: Seq,
+}
+
+impl Series {
+    /// Returns the `seq` of the message at `offset`, which is in the series or directly follows it.
+    const fn seq_at(&self, offset: Offset) -> Seq {
+        Seq(self.seq.0.saturating_add(offset.0.saturating_sub(self.offsets.start.0)))
+    }
 }
 
 impl RecentEntries {
@@ -41,20 +52,29 @@ impl RecentEntries {
         if !receipts::needs_receipt(message, user, reset_at) {
             return;
         }
-        if self.messages.len() >= RECENT_ENTRIES_PER_USER_MAX
-            && let Some(oldest) = self.messages.pop_front()
+        let conversation = message.conversation;
+        if let Some(last) = self.series.back_mut()
+            && last.conversation == conversation
+            && last.offsets.end == offset
+            && last.seq_at(offset) == message.seq
         {
-            self.first = following(oldest.offset);
+            last.offsets.end = self.end;
+            return;
         }
-        let (conversation, seq) = (message.conversation, message.seq);
+        if self.series.len() >= RECENT_ENTRIES_PER_USER_MAX
+            && let Some(oldest) = self.series.pop_front()
+        {
+            self.first = oldest.offsets.end;
+        }
         let target = message.with.target(conversation);
-        self.messages.push_back(RecentMessage { offset, conversation, target, seq });
+        self.series.push_back(Series { offsets: offset..self.end, conversation, target, seq: message.seq });
     }
 
-    /// Returns `true` if the number of messages has reached three quarters of its limit, so that receipts should be
-    /// sent soon.
+    /// Returns `true` if the messages would fill three quarters of the cache without series, so that receipts should be sent
+    /// soon. Those in a series count too, because a flush leaves out only entries whose receipts were sent.
     pub(crate) fn is_nearly_full(&self) -> bool {
-        self.messages.len() >= RECENT_ENTRIES_PER_USER_MAX / 4 * 3
+        let messages: u64 = self.series.iter().map(|it| it.offsets.end.0 - it.offsets.start.0).sum();
+        messages >= RECENT_ENTRIES_PER_USER_MAX as u64 / 4 * 3
     }
 
     /// Removes the cached entries up to the offset `furthest`. Returns, for each conversation, the last message that
@@ -65,15 +85,20 @@ impl RecentEntries {
             return None;
         }
         let mut delivered = DeliveredUpTo::default();
-        while let Some(arrived) = self.messages.pop_front_if(|arrived| arrived.offset <= furthest) {
-            if arrived.offset >= first {
-                delivered.add(arrived.conversation, arrived.target, arrived.seq);
+        self.first = following(furthest);
+        while let Some(series) = self.series.pop_front_if(|series| series.offsets.start <= furthest) {
+            let last = furthest.min(Offset(series.offsets.end.0.saturating_sub(1)));
+            if last >= first {
+                delivered.add(series.conversation, series.target.clone(), series.seq_at(last));
+            }
+            if self.first < series.offsets.end {
+                let seq = series.seq_at(self.first);
+                self.series.push_front(Series { offsets: self.first..series.offsets.end, seq, ..series });
             }
         }
-        self.first = following(furthest);
-        if self.messages.is_empty() {
+        if self.series.is_empty() {
             // The memory is freed, because most users are idle most of the time.
-            self.messages = VecDeque::new();
+            self.series = VecDeque::new();
         }
         Some(delivered)
     }
@@ -151,8 +176,39 @@ mod tests {
     #[test]
     fn oldest_message_is_removed_at_the_limit() {
         let last = RECENT_ENTRIES_PER_USER_MAX as u64 + 1;
-        let mut recent = noted((1..=last).map(|offset| entry(offset, "bob", offset)));
+        let mut recent = noted((1..=last).map(|offset| entry(offset, "bob", 2 * offset)));
         assert_eq!(seqs(recent.take(Offset(1), Offset(last))), None);
-        assert_eq!(seqs(recent.take(Offset(2), Offset(last))), Some(vec![last]));
+        assert_eq!(seqs(recent.take(Offset(2), Offset(last))), Some(vec![2 * last]));
+    }
+
+    #[test]
+    fn series_of_any_length_fits_and_is_taken_in_parts() {
+        let mut recent = noted((1..=5_000).map(|offset| entry(offset, "bob", 100 + offset)));
+        assert_eq!(seqs(recent.take(Offset(1), Offset(7))), Some(vec![107]));
+        assert!(recent.is_nearly_full());
+        assert_eq!(seqs(recent.take(Offset(20), Offset(4_999))), Some(vec![5_099]));
+        assert!(!recent.is_nearly_full());
+        assert_eq!(seqs(recent.take(Offset(5_000), Offset(5_000))), Some(vec![5_100]));
+    }
+
+    #[test]
+    fn cache_gives_what_the_entries_say() {
+        for seed in 0..200 {
+            let mut random = fastrand::Rng::with_seed(seed);
+            let mut seq = 0;
+            let entries = Vec::from_iter((1..=100).map(|offset| {
+                seq += 1 + u64::from(random.u8(..8) == 0);
+                (offset, if random.u8(..8) == 0 { "alice" } else { "bob" }, seq)
+            }));
+            let mut recent = noted(entries.iter().map(|&(offset, from, seq)| entry(offset, from, seq)));
+            let mut first = 1;
+            while first <= 90 {
+                let furthest = first + random.u64(..10);
+                let last = entries.iter().rfind(|it| (first..=furthest).contains(&it.0) && it.1 == "bob");
+                let expected = Vec::from_iter(last.map(|it| it.2));
+                assert_eq!(seqs(recent.take(Offset(first), Offset(furthest))), Some(expected), "{seed}");
+                first = furthest + random.u64(1..4);
+            }
+        }
     }
 }

@@ -49,11 +49,12 @@ fn more_messages_than_memory_keeps_get_their_receipt() {
     let count = RECENT_ENTRIES_PER_USER_MAX as u64 + 10;
     for _ in 0..count {
         world.send("alice", "bob", "hello");
+        world.send("bob", "carol", "this entry ends the series");
     }
-    world.acknowledge("bob", 5);
+    world.acknowledge("bob", 2 * 5);
     world.settle();
     assert_eq!(delivered(&mut world), [5]);
-    world.acknowledge("bob", count);
+    world.acknowledge("bob", 2 * count);
     world.settle();
     assert_eq!(delivered(&mut world).last(), Some(&count));
 }
