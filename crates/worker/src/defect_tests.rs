@@ -20,7 +20,8 @@ use iris_vnode::rows::PendingWork;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, Forward, Recipient, Side, StoredMessage};
 
 use crate::answers::answer_caller;
-use crate::calls::call::{Outcome, ReadWhat, Work};
+use crate::calls::call::{Outcome, Work};
+use crate::calls::read::ReadWhat;
 use crate::commands::{Caller, UserCommand, Waiter};
 use crate::delivery::group::deliver_group_message;
 use crate::delivery::inbox::{append_entry, append_group_entries};

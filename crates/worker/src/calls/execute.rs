@@ -16,9 +16,10 @@ use iris_vnode::{Map, rows};
 
 use crate::calls::blocks::{EngineBlocks, SharedCache};
 use crate::calls::call::{
-    Call, CallResult, Expire, ExpireVnode, Flush, FlushVnode, Loaded, Outcome, PendingRows, Read, ReadResult,
-    ReadWhat, Survey, Trimmed, Work, page_limit,
+    Call, CallResult, Expire, ExpireVnode, Flush, FlushVnode, Loaded, Outcome, PendingRows, Survey, Trimmed,
+    Work,
 };
+use crate::calls::read::{Read, ReadResult, ReadWhat, page_limit};
 use crate::calls::run_writer::RunWriter;
 use crate::calls::{cut_log, directory, members, merge, ownership, recover};
 

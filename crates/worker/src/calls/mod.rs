@@ -15,6 +15,7 @@ pub mod members;
 pub(crate) mod merge;
 pub mod messages;
 pub(crate) mod ownership;
+pub(crate) mod read;
 pub(crate) mod recover;
 pub mod restored;
 pub mod rotation;

@@ -8,7 +8,7 @@ use iris_vnode::message_ids::{IdKey, IdRows, IdUse, MessageName};
 use iris_vnode::rows;
 use iris_vnode::send_message::must_look_up_previous;
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::commands::enqueue::NOT_QUEUED;
 use crate::commands::{LookupResult, LookupState, QueuedCommand};
 use crate::context::Context;

@@ -11,7 +11,7 @@ use iris_vnode::rows::StoredHomes;
 use iris_vnode::uploads::Uploads;
 use iris_vnode::{ChunkNumber, Conversation, Malformed, receipts, rows};
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::commands::Waiter;
 use crate::commands::queue::refuse_queue;
 use crate::context::Context;

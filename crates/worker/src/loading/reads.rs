@@ -6,7 +6,8 @@ use iris_types::request::HistoryFrom;
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::page::Row;
 
-use crate::calls::call::{Read, ReadWhat, ReadsFor, Work};
+use crate::calls::call::{ReadsFor, Work};
+use crate::calls::read::{Read, ReadWhat};
 use crate::commands::ConversationCommand;
 use crate::context::Context;
 use crate::loading::state::LoadPurpose;

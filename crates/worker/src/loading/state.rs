@@ -16,7 +16,7 @@ use iris_vnode::removal::RemovalTarget;
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 
 use crate::admin::AdminId;
-use crate::calls::call::Read;
+use crate::calls::read::Read;
 use crate::commands::Caller;
 use crate::commands::QueuedCommand;
 use crate::files::state::FileRead;

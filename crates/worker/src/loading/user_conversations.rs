@@ -11,7 +11,7 @@ use iris_vnode::{ChunkNumber, UserConversation, rows};
 
 use crate::admission::overload::has_room_to_wait;
 use crate::answers::refuse_user_command;
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::commands::{UserCommand, Waiter};
 use crate::context::Context;
 use crate::delivery::unreadable::{rows_found, user_conversation_readable};

@@ -5,7 +5,7 @@ use iris_types::{ErrorCode, UserId};
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, UserState, rows};
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::commands::Waiter;
 use crate::context::Context;
 use crate::delivery::unreadable::user_readable;

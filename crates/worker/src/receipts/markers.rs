@@ -9,7 +9,7 @@ use iris_vnode::page::{Row, number_of, take_dense};
 use iris_vnode::receipts::{DeliveredUpTo, ReceiptAudience, ReceiptUpdate};
 use iris_vnode::{ChunkNumber, Forward, floors, receipts, rows};
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::delivery::inbox::{deliver, push_entry};
 use crate::delivery::streams::{has_room_for_mark, is_direct, queue_forward};

@@ -13,7 +13,7 @@ use iris_vnode::removal::Redaction;
 use iris_vnode::rows;
 use iris_vnode::rows::MessageRow;
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;

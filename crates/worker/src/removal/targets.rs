@@ -7,7 +7,7 @@ use iris_types::{ErrorCode, RemovedMessage};
 use iris_vnode::removal::RemovalTarget;
 use iris_vnode::rows::{self, MessageRow};
 
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::commands::enqueue::NOT_QUEUED;
 use crate::commands::{ConversationCommand, LookupResult, LookupState};
 use crate::context::Context;

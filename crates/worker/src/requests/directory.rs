@@ -18,7 +18,7 @@ use iris_vnode::{Event, Malformed};
 use crate::admin::{AdminAnswer, AdminId};
 use crate::admission::overload::has_room_to_wait;
 use crate::answers::{after_commit, answer_admin, prove_ownership};
-use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::read::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::{Listing, LoadPurpose};

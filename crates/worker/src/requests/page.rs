@@ -14,7 +14,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
 use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait};
 use crate::answers::{answer_caller, refuse, refuse_after_ownership_check};
-use crate::calls::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
+use crate::calls::read::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::files::read::file_rows_read;

@@ -10,7 +10,7 @@ use iris_vnode::move_step::MovedRow;
 use iris_vnode::page::Row;
 use iris_vnode::{rows, spare};
 
-use crate::calls::call::ReadWhat;
+use crate::calls::read::ReadWhat;
 use crate::context::Context;
 use crate::loading::reads::{newest, push_read};
 use crate::loading::state::LoadPurpose;
