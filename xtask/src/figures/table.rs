@@ -167,6 +167,48 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         ],
     },
     Measurement {
+        name: "loads",
+        is_short: false,
+        rounds: 5,
+        runs: &[
+            ("single", "single --seconds 5 --spawn --pairs 1 --no-relay"),
+            ("batched", "batched --seconds 5 --spawn --pairs 1 --no-relay"),
+            ("light", "light --seconds 5 --spawn --pairs 1 --no-relay"),
+        ],
+        figures: &[
+            Figure {
+                requirement: "NFR-5",
+                what: "`single`: messages a second",
+                formula: Value("single.acked_per_second"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-5",
+                what: "`single`: µs of the server's time for a message",
+                formula: Value("single.server_cpu_us_per_message"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-5",
+                what: "`batched`: messages a second",
+                formula: Value("batched.acked_per_second"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-5",
+                what: "`batched`: µs of the server's time for a message",
+                formula: Value("batched.server_cpu_us_per_message"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-2",
+                what: "`light`: median delivery, ms",
+                formula: Value("light.send_to_receive_ms.p50"),
+                bound: Bound::None,
+            },
+        ],
+    },
+    Measurement {
         name: "workers",
         is_short: false,
         rounds: 5,
@@ -211,6 +253,12 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
                 requirement: "BEY-11",
                 what: "`mixed`: µs of the server's time for a message",
                 formula: Value("new.server_cpu_us_per_message"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "NFR-2",
+                what: "`mixed`: median delivery, ms",
+                formula: Value("new.send_to_receive_ms.p50"),
                 bound: Bound::None,
             },
             Figure {
@@ -308,12 +356,20 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
         is_short: false,
         rounds: 1,
         runs: &[("run", "overload --spawn --seconds 15 --svg PLOTS/overload.svg")],
-        figures: &[Figure {
-            requirement: "ARC-8",
-            what: "goodput at five times the capacity, against the capacity",
-            formula: Value("run.at.5x.goodput_ratio"),
-            bound: AtLeast(0.8),
-        }],
+        figures: &[
+            Figure {
+                requirement: "ARC-8",
+                what: "goodput at five times the capacity, against the capacity",
+                formula: Value("run.at.5x.goodput_ratio"),
+                bound: AtLeast(0.8),
+            },
+            Figure {
+                requirement: "ARC-8",
+                what: "a person's median delivery meanwhile, in mean storage writes",
+                formula: Value("run.at.5x.person_in_storage_writes"),
+                bound: Bound::None,
+            },
+        ],
     },
     Measurement {
         name: "edge-apart",
@@ -341,7 +397,7 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
     Measurement {
         name: "hot-recipient",
         is_short: false,
-        rounds: 1,
+        rounds: 5,
         runs: &[("one", "hot-recipient --spawn"), ("two", "hot-recipient --spawn --messages 2000000")],
         figures: &[Figure {
             requirement: "ARC-9",
@@ -349,6 +405,26 @@ pub(super) const MEASUREMENTS: &[Measurement] = &[
             formula: Ratio("two.peak_bytes", "one.peak_bytes"),
             bound: AtMost(1.15),
         }],
+    },
+    Measurement {
+        name: "kills",
+        is_short: false,
+        rounds: 1,
+        runs: &[("run", "crash --spawn --kills 100")],
+        figures: &[
+            Figure {
+                requirement: "BEY-11",
+                what: "messages acknowledged through 100 kills",
+                formula: Value("run.acked"),
+                bound: Bound::None,
+            },
+            Figure {
+                requirement: "BEY-11",
+                what: "those of them that are lost, doubled or reordered",
+                formula: Sum(&["run.lost", "run.duplicated", "run.reordered"]),
+                bound: AtMost(0.0),
+            },
+        ],
     },
     Measurement {
         name: "soak",
