@@ -1,12 +1,13 @@
 //! Devices that lack keys although everybody is honest. The simulator has found most of these cases.
 
-use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionQuery, Query};
+use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, Query};
+use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::{BodyKind, GroupChange, KeyEventNumber, Policy, Role, Target};
 
-use super::account::{add, add_without_secrets, secrets, stored};
+use super::account::{add, add_without_secrets, create_recovery_key, secrets, stored};
 use super::chat::*;
 use super::groups::admitted;
-use crate::world::{World, user};
+use crate::world::{World, message, user};
 
 /// Returns the kind with which the history has the last message, and the number of waiting messages afterwards.
 fn last_kind(world: &mut World, at: usize, with: &Target) -> (BodyKind, u64) {
@@ -163,4 +164,34 @@ fn message_is_said_to_wait_only_while_the_device_asks_and_a_late_answer_still_co
     world.restart(0);
     world.calm();
     assert_eq!(read(&world, bob, group), ["before"]);
+}
+
+#[test]
+fn message_that_waits_for_a_device_list_keeps_its_key_when_a_later_one_arrives() {
+    let mut world = world_of(&["alice"]);
+    let bob =
+        world.add_encrypted("bob", "phone", EncryptionConfig { key_backup: false, ..Default::default() });
+    world.calm();
+    say(&mut world, 0, &to("bob"), "one");
+    create_recovery_key(&mut world, 0, None);
+    world.calm();
+    let sends = world.server.sends.len();
+    world.send(0, message("bob", "two"));
+    world.run_until(|world| world.server.sends.len() > sends);
+    // Bob's device asks for the entry with the recovery key.
+    world.holds_decisions = 1;
+    world.run_for_ms(KEY_WAIT_MS_MAX + 1_000);
+    assert_eq!(read(&world, bob, direct()), ["one", "(waiting)"]);
+    say(&mut world, 0, &to("bob"), "three");
+    // A read of the key log holds up the next try of the waiting messages, but not the inbox.
+    world.server.key_log(direct()).is_stalled = true;
+    world.devices[bob].core.ask(EncryptionQuery::Conversation { with: to("alice") }).unwrap();
+    world.drain();
+    world.answer_held();
+    world.drain();
+    world.turn_off(0);
+    world.server.key_log(direct()).is_stalled = false;
+    world.run_for_ms(60_000);
+    assert_eq!(read(&world, bob, direct()), ["one", "two", "three"]);
+    assert_quiet(&world);
 }

@@ -83,6 +83,7 @@ impl Conversation {
         patience: &mut Patience,
         gap_at: Timestamp,
     ) -> Step {
+        self.retry_before(w, message, patience.since);
         let encrypted = Encrypted::of(message);
         let result = self.decrypt_patiently(w, &encrypted, patience, false)?;
         let (named, conversation, seq) = (encrypted.named(), self.id, message.seq);

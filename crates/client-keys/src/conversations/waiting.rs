@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use iris_client_base::placeholder;
-use iris_e2ee::CollectTree;
+use iris_e2ee::{CollectTree, Header};
 use iris_types::limits::{
     ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
     WANTED_ROOT_KEYS_MAX,
@@ -16,6 +16,7 @@ use super::halt::{Halt, Step};
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
 use super::stored::encode_waiting;
+use crate::users::Moment;
 
 impl Conversation {
     /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.
@@ -105,13 +106,7 @@ impl Conversation {
                 break;
             };
             let seq = message.seq;
-            match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
-                Decryption::Final(body, _) => {
-                    self.stop_waiting(w, seq);
-                    w.cx.report_decrypted(InboxMessage { body: inherit(body, &message.body), ..message });
-                }
-                result => self.waiting.insert(message, matches!(result, Decryption::NoKey)),
-            }
+            self.try_again(w, message, since)?;
             self.waiting.pass = seq.next().map(|next| (since, next));
         }
         self.drop_passed_epochs(w);
@@ -126,6 +121,44 @@ impl Conversation {
             return Err(Halt::Server); // The passed key epochs are dropped after the check.
         }
         Ok(())
+    }
+
+    /// Tries the waiting messages that the device of `later` has sent before it in the same key epoch. Decrypting `later` deletes
+    /// their sender keys, and without a key backup there is no other way to read them.
+    pub(super) fn retry_before(&mut self, w: &mut Work<'_>, later: &InboxMessage, since: Moment) {
+        while let Some(message) = self.first_waiting_before(later) {
+            // Whatever holds this one up holds up the later ones, too.
+            if self.try_again(w, message, since) != Ok(true) {
+                break;
+            }
+        }
+    }
+
+    fn first_waiting_before(&self, later: &InboxMessage) -> Option<InboxMessage> {
+        let sender = |message: &InboxMessage| {
+            let header = Header::of(message.body.bytes()).ok()?;
+            Some((self.epoch_number(header.last_key_event)?, header.leaf))
+        };
+        let (message, _) =
+            self.waiting.messages.range(..later.seq).map(|(_, it)| it).find(|(message, lacks_key)| {
+                !lacks_key && sender(message).is_some_and(|it| Some(it) == sender(later))
+            })?;
+        Some(message.clone())
+    }
+
+    /// Tries to decrypt a waiting message, and gives the application its result. Returns `false` if it goes on waiting.
+    fn try_again(&mut self, w: &mut Work<'_>, message: InboxMessage, since: Moment) -> Step<bool> {
+        match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
+            Decryption::Final(body, _) => {
+                self.stop_waiting(w, message.seq);
+                w.cx.report_decrypted(InboxMessage { body: inherit(body, &message.body), ..message });
+                Ok(true)
+            }
+            result => {
+                self.waiting.insert(message, matches!(result, Decryption::NoKey));
+                Ok(false)
+            }
+        }
     }
 
     /// Forgets the requests for root keys that no message needs any more.
