@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{EncryptionStatus, MemoryDatabase, Query, QueryNumber, RecoveryKey};
-use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Seq, UserId};
+use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Offset, Seq, UserId};
 
 use super::holdings::Holdings;
 
@@ -38,6 +38,8 @@ pub(super) struct Device {
     /// Kind with which each message was last read from the history.
     pub(super) read: BTreeMap<MessageId, BodyKind>,
     pub(super) last_shown: BTreeMap<ConversationId, Seq>,
+    /// The inbox offset at which the stub of each deleted message has arrived. Applications get no event for a stub.
+    pub(super) stubs: BTreeMap<MessageId, Offset>,
     /// The number of waiting messages in the last summary, less those that were decrypted since.
     pub(super) undecrypted: u64,
     pub(super) holdings: Holdings,

@@ -3,8 +3,12 @@
 //! A receipt stands for all messages up to a `seq`. So where a user has started over before a message had reached them, its
 //! author's line about the new keys has to name that message as not delivered.
 
-use iris_types::Seq;
+use iris_protocol::ServerFrame;
+use iris_protocol::batch::BatchItem;
+use iris_protocol::entry::Entry;
+use iris_types::{InboxEntry, InboxItem, Seq};
 
+use super::people::Device;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
@@ -28,10 +32,38 @@ impl World {
             let has_reached = devices.any(|(process, device)| {
                 process.database.messages().range(later.clone()).next().is_some()
                     || device.last_shown.get(&message.conversation) >= Some(&message.seq)
+                    || device
+                        .stubs
+                        .get(&message.id)
+                        .is_some_and(|offset| *offset <= process.database.cursor())
             });
             if !has_reached && scenario.messages.was_member(message.conversation, &user, message.seq) {
                 scenario.unreached.insert((user.clone(), message.id));
             }
+        }
+    }
+}
+
+impl Device {
+    /// Records the stubs in a frame for this device.
+    pub(super) fn note_stubs(&mut self, frame: &ServerFrame) {
+        let mut note = |entry: &Entry| {
+            if let Entry::Whole(InboxEntry { offset, item: InboxItem::Message(message) }) = entry
+                && message.body.as_stub().is_some()
+            {
+                self.stubs.insert(message.id, *offset);
+            }
+        };
+        match frame {
+            ServerFrame::Entry(entry) => note(entry),
+            ServerFrame::Batch(items) => {
+                for item in items {
+                    if let BatchItem::Entry(entry) = item {
+                        note(entry);
+                    }
+                }
+            }
+            _ => {}
         }
     }
 }

@@ -104,6 +104,7 @@ impl World {
                 wire.observe_answer(&self.devices[index].user, request, answer, is_outdated);
             }
             let is_changed = self.tamper(index, request.as_ref(), &mut frame);
+            self.encryption.devices[index].note_stubs(&frame);
             if !matches!(frame, ServerFrame::Pong(_)) {
                 self.encryption.wire.active_at = self.now;
                 let lie = if is_changed { "THE LIE " } else { "" };
