@@ -234,6 +234,10 @@ impl Storage {
         let due = vnodes.unflushed().filter(is_due);
         let mut due: Vec<_> = due.map(|one| (one.oldest, one.id, one.active.bytes())).collect();
         due.sort_unstable();
+        // The table of a very busy vnode would grow to many flushes' worth before its turn, and no memory is freed while it is
+        // written. It comes on top of the others, so that it cannot keep them waiting.
+        let oversized = due.iter().position(|(_, _, size)| *size >= FLUSH_CYCLE_BYTES_MAX);
+        let oversized = oversized.map(|index| due.remove(index).1);
         let is_paced = !is_pressed && !is_urgent(vnodes, cx);
         let bytes_max = if is_paced { cx.config.limits.pacing.flush_bytes } else { FLUSH_CYCLE_BYTES_MAX };
         let mut bytes = 0;
@@ -242,8 +246,9 @@ impl Storage {
             bytes += size;
             is_first || bytes <= bytes_max
         };
-        let taken: Vec<VnodeId> = due.iter().take_while(fits).map(|(_, vnode, _)| *vnode).collect();
+        let mut taken: Vec<VnodeId> = due.iter().take_while(fits).map(|(_, vnode, _)| *vnode).collect();
         cx.flush_wanted |= taken.len() < due.len();
+        taken.extend(oversized);
         taken
     }
 

@@ -1,6 +1,6 @@
 //! Pacing of appends, flushes and merges.
 
-use iris_server_limits::RIDE_MS_MAX;
+use iris_server_limits::{FLUSH_CYCLE_BYTES_MAX, RIDE_MS_MAX};
 use iris_server_limits::{MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
 use iris_store::StoreError;
 use iris_store::memory::Operation;
@@ -38,6 +38,19 @@ fn next_flush_follows_after_a_pause_that_grows_with_the_last_one() {
     world.release();
     assert!(flushes(&world) > 10, "each flush takes one vnode");
     assert_eq!(world.statistics(|statistics| statistics.dirty_bytes), 0);
+}
+
+#[test]
+fn oversized_memory_table_is_flushed_before_its_turn() {
+    let mut world = after_a_slow_flush();
+    let dirty_bytes = |world: &World| world.statistics(|statistics| statistics.dirty_bytes);
+    let bytes = FLUSH_CYCLE_BYTES_MAX as u64;
+    assert!(accepted_bytes(&mut world, bytes) >= bytes);
+    let before = dirty_bytes(&world);
+    world.pass(50 * Pacing::DATABASE.pause_factor);
+    world.finish_held(0);
+    assert_eq!(flushes(&world), 2);
+    assert!(before - dirty_bytes(&world) >= bytes);
 }
 
 #[test]
