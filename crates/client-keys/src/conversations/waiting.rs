@@ -126,39 +126,41 @@ impl Conversation {
     /// Tries the waiting messages that the device of `later` has sent before it in the same key epoch. Decrypting `later` deletes
     /// their sender keys, and without a key backup there is no other way to read them.
     pub(super) fn retry_before(&mut self, w: &mut Work<'_>, later: &InboxMessage, since: Moment) {
-        while let Some(message) = self.first_waiting_before(later) {
-            // Whatever holds this one up holds up the later ones, too.
-            if self.try_again(w, message, since) != Ok(true) {
+        let mut from = Seq::ZERO;
+        while let Some(message) = self.first_waiting_before(later, from) {
+            from = message.seq;
+            // A missing root key concerns one message. Whatever else holds it up holds up the later ones, too.
+            if self.try_again(w, message, since).is_err() || self.waiting.may_have_key(from) {
                 break;
             }
         }
     }
 
-    fn first_waiting_before(&self, later: &InboxMessage) -> Option<InboxMessage> {
+    /// Returns the first waiting message from `from` on that has the sender of `later`, and whose root key is not known to be missing.
+    fn first_waiting_before(&self, later: &InboxMessage, from: Seq) -> Option<InboxMessage> {
         let sender = |message: &InboxMessage| {
             let header = Header::of(message.body.bytes()).ok()?;
             Some((self.epoch_number(header.last_key_event)?, header.leaf))
         };
         let (message, _) =
-            self.waiting.messages.range(..later.seq).map(|(_, it)| it).find(|(message, lacks_key)| {
-                !lacks_key && sender(message).is_some_and(|it| Some(it) == sender(later))
+            self.waiting.messages.range(from..later.seq).map(|(_, it)| it).find(|(message, lacks_key)| {
+                !lacks_key
+                    && message.from == later.from
+                    && sender(message).is_some_and(|it| Some(it) == sender(later))
             })?;
         Some(message.clone())
     }
 
-    /// Tries to decrypt a waiting message, and gives the application its result. Returns `false` if it goes on waiting.
-    fn try_again(&mut self, w: &mut Work<'_>, message: InboxMessage, since: Moment) -> Step<bool> {
+    /// Tries to decrypt a waiting message, and gives the application its result.
+    fn try_again(&mut self, w: &mut Work<'_>, message: InboxMessage, since: Moment) -> Step {
         match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
             Decryption::Final(body, _) => {
                 self.stop_waiting(w, message.seq);
                 w.cx.report_decrypted(InboxMessage { body: inherit(body, &message.body), ..message });
-                Ok(true)
             }
-            result => {
-                self.waiting.insert(message, matches!(result, Decryption::NoKey));
-                Ok(false)
-            }
+            result => self.waiting.insert(message, matches!(result, Decryption::NoKey)),
         }
+        Ok(())
     }
 
     /// Forgets the requests for root keys that no message needs any more.

@@ -43,6 +43,11 @@ impl WaitingMessages {
         self.messages.contains_key(&seq)
     }
 
+    /// Returns `true` if the message waits, and no try has shown that its root key is missing.
+    pub(crate) fn may_have_key(&self, seq: Seq) -> bool {
+        self.messages.get(&seq).is_some_and(|(_, lacks_key)| !lacks_key)
+    }
+
     pub(crate) fn seqs(&self) -> impl Iterator<Item = Seq> {
         self.messages.keys().copied()
     }
