@@ -5,11 +5,12 @@
 
 use bytes::Bytes;
 use iris_types::{
-    BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset, QueuedOutcome,
-    QueuedResult,
+    Body, BodyKind, ConversationTitle, DeviceId, InboxEntry, InboxItem, InboxMessage, Offset, QueuedOutcome,
+    QueuedResult, Stub,
 };
 
-use crate::attributes::{attributes_len, finish_body, put_attributes, read_attributes};
+use crate::Capabilities;
+use crate::attributes::{attributes_len, finish_body, put_attributes};
 use crate::frame::{opcode, put_frame};
 use crate::keys::key_log::{notice_len, put_notice, read_notice};
 use crate::queued::{QueuedRefused, QueuedSent, put_result, result_len};
@@ -184,9 +185,7 @@ impl Entry {
             Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
                 finish_body(reader, &mut message.body)?;
             }
-            Self::OwnSent(own) => {
-                own.expires_at = read_attributes(reader)?.map_err(|_| DecodeError::Value)?.expires_at;
-            }
+            Self::OwnSent(own) => own.read_tagged_fields(reader)?,
             _ => reader.finish()?,
         }
         Ok(entry)
@@ -266,7 +265,7 @@ pub(crate) enum EntryEncoder<'a> {
 impl<'a> EntryEncoder<'a> {
     /// Returns the encoder for sending `entry` to `device`. If the entry is a message from that same device, its body
     /// is left out. A change of a group always keeps its body, because the server wrote that body.
-    pub(crate) fn of(entry: &'a InboxEntry, device: Option<&DeviceId>) -> Self {
+    pub(crate) fn of(entry: &'a InboxEntry, device: Option<&DeviceId>, capabilities: Capabilities) -> Self {
         match &entry.item {
             InboxItem::Message(message)
                 if message.origin.is_some()
@@ -280,6 +279,10 @@ impl<'a> EntryEncoder<'a> {
                     id: message.id,
                     sent_at: message.sent_at,
                     expires_at: message.body.attributes().expires_at,
+                    body_hash: capabilities
+                        .contains(Capabilities::FORMAT_3)
+                        .then(|| hash_of_encrypted(&message.body))
+                        .flatten(),
                 })
             }
             _ => Self::Whole(entry),
@@ -289,7 +292,7 @@ impl<'a> EntryEncoder<'a> {
     /// Returns `true` if the entry has tagged fields, and so needs a frame of its own.
     pub(crate) fn has_tagged_fields(&self) -> bool {
         match self {
-            Self::Own(own) => own.expires_at.is_some(),
+            Self::Own(own) => own.expires_at.is_some() || own.body_hash.is_some(),
             Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
                 message.body.has_attributes()
             }
@@ -317,7 +320,7 @@ impl<'a> EntryEncoder<'a> {
     /// Returns the encoded size of the entry in bytes, without the header of a frame or of a Batch item.
     pub(crate) fn len(&self) -> usize {
         match self {
-            Self::Own(OwnSent { expires_at: None, .. }) => OWN_BYTES,
+            Self::Own(OwnSent { expires_at: None, body_hash: None, .. }) => OWN_BYTES,
             Self::Own(own) => OWN_BYTES + own.tagged_fields().len(),
             Self::Whole(entry) => match &entry.item {
                 InboxItem::Message(message) => message_len(message) + attributes_len(&message.body),
@@ -402,4 +405,10 @@ fn put_item(out: &mut Vec<u8>, number: u8, write: impl FnOnce(&mut Vec<u8>)) {
     if let Some(field) = out.get_mut(start..start + 2) {
         field.copy_from_slice(&length);
     }
+}
+
+/// Returns [`OwnSent::body_hash`] for an encrypted body or its stub, and `None` for any other body.
+fn hash_of_encrypted(body: &Body) -> Option<[u8; 8]> {
+    let kind = body.as_stub().map_or(body.kind(), |stub| stub.kind);
+    if kind == BodyKind::ENCRYPTED { Stub::of(body).hash.first_chunk().copied() } else { None }
 }

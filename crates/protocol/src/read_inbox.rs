@@ -11,6 +11,8 @@ use crate::wire::{DecodeError, Reader, body_len, name_len, put_body, put_name, p
 
 /// Tag that identifies the optional fingerprint among the tagged fields of the Sync and Ready frames.
 const TAG_FINGERPRINT: u8 = 1;
+/// Tag of the hash of the committed body among the tagged fields of the OwnSent frame.
+const TAG_BODY_HASH: u8 = 1;
 
 /// Inbox entry for a message that this device itself has sent. It has no body, because the device has the body.
 ///
@@ -20,7 +22,7 @@ const TAG_FINGERPRINT: u8 = 1;
 /// 24  8  seq
 /// 32  16 message id
 /// 48  8  time of the commit, Unix milliseconds
-/// 56     tagged fields: 19 = the attribute `expires_at`
+/// 56     tagged fields: 1 = hash of the body (8 bytes), 19 = the attribute `expires_at`
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OwnSent {
@@ -31,6 +33,9 @@ pub struct OwnSent {
     pub sent_at: Timestamp,
     /// Time at which the message disappears. The server may have set it, so the device cannot know it from its body.
     pub expires_at: Option<Timestamp>,
+    /// The first bytes of the SHA-256 of an encrypted body. A copy of the device may have encrypted the same message to other
+    /// bytes, and the device needs the committed ones for its transcript.
+    pub body_hash: Option<[u8; 8]>,
 }
 
 /// Frame that tells a syncing device the first and last offset of inbox entries that expired before it got them. The
@@ -199,14 +204,34 @@ impl OwnSent {
             id: reader.message_id()?,
             sent_at: reader.timestamp()?,
             expires_at: None,
+            body_hash: None,
         })
+    }
+
+    /// Reads the tagged fields of the frame, up to the end of the payload.
+    pub(crate) fn read_tagged_fields(&mut self, reader: Reader<'_>) -> Result<(), DecodeError> {
+        let mut attributes = Attributes::new();
+        reader.finish_with(|tag, field| {
+            if tag == TAG_BODY_HASH {
+                self.body_hash = Some(field.try_into().map_err(|_| DecodeError::Value)?);
+            }
+            attributes.read_field(tag, field).map_err(|_| DecodeError::Value)
+        })?;
+        self.expires_at = attributes.expires_at;
+        Ok(())
     }
 
     /// Returns the tagged fields of the frame.
     pub(crate) fn tagged_fields(&self) -> Vec<u8> {
+        let mut fields = Vec::new();
+        if let Some(hash) = self.body_hash {
+            fields.extend_from_slice(&[TAG_BODY_HASH, 0, 8]);
+            fields.extend_from_slice(&hash);
+        }
         let mut attributes = Attributes::new();
         attributes.expires_at = self.expires_at;
-        attributes.encode()
+        fields.extend(attributes.encode());
+        fields
     }
 }
 

@@ -10,7 +10,7 @@ use iris_protocol::wire::Reader;
 use iris_protocol::{Capabilities, Versions, relay};
 use iris_types::limits::MENTIONS_MAX;
 use iris_types::request::{Answer, HistoryFrom, HistoryPage, ReadHistory, Request, RequestId, SendMessage};
-use iris_types::{Attributes, Body, ErrorCode, InboxEntry, InboxItem, Offset, Timestamp};
+use iris_types::{Attributes, Body, BodyKind, ErrorCode, InboxEntry, InboxItem, Offset, Stub, Timestamp};
 
 use crate::scripted::{Pair, answered, conversation, login, message, message_id, text, user};
 
@@ -45,6 +45,27 @@ fn bodies(pair: &Pair) -> Vec<Body> {
         _ => None,
     });
     bodies.collect()
+}
+
+#[test]
+fn own_encrypted_message_has_its_hash_for_a_client_that_knows_the_field() {
+    let body = Body::new(BodyKind::ENCRYPTED, vec![1; 40].into()).unwrap();
+    let hash = Stub::of(&body).hash.first_chunk().copied();
+    for (client, expected) in [(Capabilities::ALL, hash), (Capabilities::ATTRIBUTES, None)] {
+        let mut pair = logged_in(Versions::ALL, client, Capabilities::ALL);
+        pair.core.folds_offsets = false;
+        pair.client.sync(RequestId(9), Offset(0));
+        pair.settle();
+        for (number, body) in (1_u8..).zip([text("one"), body.clone()]) {
+            pair.client.send(RequestId(number.into()), &SendMessage { body, ..message(number, "x") });
+        }
+        pair.settle();
+        let hashes = entries(&pair).into_iter().map(|entry| match entry {
+            Entry::OwnSent(own) => own.body_hash,
+            other => panic!("{other:?}"),
+        });
+        assert_eq!(hashes.collect::<Vec<_>>(), [None, expected]);
+    }
 }
 
 #[test]

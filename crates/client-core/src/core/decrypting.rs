@@ -71,8 +71,10 @@ impl ClientCore {
 
     fn take_arrival(&mut self, arrival: Arrival, now: Now) -> Result<(), MissingEntries> {
         let own = match &arrival {
-            Arrival::Entry(Entry::OwnSent(it)) => Some((it.offset, it.conversation, it.seq, it.id)),
-            Arrival::Sent(offset, it) => Some((*offset, it.conversation, it.seq, it.id)),
+            Arrival::Entry(Entry::OwnSent(it)) => {
+                Some((it.offset, it.conversation, it.seq, it.id, it.body_hash))
+            }
+            Arrival::Sent(offset, it) => Some((*offset, it.conversation, it.seq, it.id, None)),
             _ => None,
         };
         let own = own.filter(|(offset, ..)| self.inbox.is_next(*offset));
@@ -101,10 +103,10 @@ impl ClientCore {
             Arrival::PageEnd { live } => self.page_ended(live),
             Arrival::SyncNeeded => self.inbox.need_sync(),
         }
-        if let Some((_, conversation, seq, id)) = own
+        if let Some((_, conversation, seq, id, body_hash)) = own
             && let Some((keys, mut turn)) = self.keys_at(now)
         {
-            keys.own_message_passed(conversation, seq, id, &mut turn);
+            keys.own_message_passed(conversation, seq, id, body_hash, &mut turn);
         }
         Ok(())
     }

@@ -288,6 +288,40 @@ fn message_of_a_copy_of_the_device_raises_no_alarm() {
 }
 
 #[test]
+fn message_that_two_copies_of_the_device_have_encrypted_in_one_key_epoch_raises_no_alarm() {
+    let mut world = alice_and_bob(true);
+    world.send(ALICE, NewMessage::new(to("bob"), text("one")));
+    world.send(ALICE, NewMessage::new(to("bob"), text("two")));
+    world.run_until(|world| world.devices[ALICE].database.restored().unsent.len() == 2);
+    let copy = world.devices[ALICE].database.clone();
+    world.turn_off(ALICE);
+    // Bob begins the key epoch, so that both copies can write in it.
+    say(&mut world, BOB, &to("alice"), "hello");
+    // The original sends "one", so the copy encrypts "two" with another sender key.
+    world.server.refuse_sends.extend([None, Some(Refusal::after(ErrorCode::Unavailable, 1_000))]);
+    world.restart(ALICE);
+    world.drain();
+    let original = std::mem::replace(&mut world.devices[ALICE].database, copy);
+    // The acknowledgements of each copy are lost, so that the other does not notice it.
+    world.server.forget_cursors();
+    world.restart(ALICE);
+    world.run_until(|world| world.server.history_of(&user("alice"), &user("bob")).len() == 3);
+    world.server.forget_cursors();
+    world.devices[ALICE].database = original;
+    world.restart(ALICE);
+    world.drain();
+    say(&mut world, BOB, &to("alice"), "three");
+    world.calm();
+    let [_, _, of_original, .., of_copy, _] = &world.server.sends[..] else {
+        panic!("{:?}", world.server.sends)
+    };
+    assert_eq!((of_original.id, of_original.body.key_event()), (of_copy.id, of_copy.body.key_event()));
+    assert_ne!(of_original.body, of_copy.body);
+    assert_eq!(delivered(&world, ALICE).last().unwrap(), "three");
+    assert_quiet(&world);
+}
+
+#[test]
 fn message_that_a_copy_of_the_device_has_encrypted_again_raises_no_alarm() {
     let mut world = alice_and_bob(true);
     say(&mut world, ALICE, &to("bob"), "one");

@@ -291,12 +291,14 @@ impl Keys {
         result
     }
 
-    /// Adds a message of this device to its transcript, at its place in the inbox.
+    /// Adds a message of this device to its transcript, at its place in the inbox. `committed` is the beginning of the hash of
+    /// the bytes that the server has, if it has told that.
     pub fn own_message_passed(
         &mut self,
         conversation: ConversationId,
         seq: Seq,
         id: MessageId,
+        committed: Option<[u8; 8]>,
         turn: &mut Turn<'_>,
     ) {
         let known = self.conversations.all.get(&conversation);
@@ -306,7 +308,10 @@ impl Keys {
             let at = conversation.own_hashes.iter().position(|(own, ..)| *own == id);
             let body =
                 at.and_then(|at| conversation.own_hashes.remove(at)).map(|(_, named, hash)| (named, hash));
-            // A copy may also have encrypted it again, after a later key event.
+            // A copy may also have encrypted it to other bytes. With a server that tells no hash, that shows only if they name a
+            // later key event.
+            let body =
+                body.filter(|(_, hash)| committed.is_none_or(|committed| hash.starts_with(&committed)));
             let body = body.filter(|(named, _)| !conversation.has_ended_before(*named, seq));
             if let Some((named, _)) = body.filter(|(named, _)| *named <= conversation.last()) {
                 conversation.change().witnessed = conversation.record.witnessed.max(named);

@@ -107,7 +107,7 @@ fn put_page(connection: &mut ServerConnection, page: &InboxPage) {
     // Consecutive stubs that the client would not understand become one gap.
     let mut first_hidden = None;
     for (index, entry) in page.entries.iter().enumerate() {
-        let outgoing = EntryEncoder::of(entry, connection.device.as_ref());
+        let outgoing = EntryEncoder::of(entry, connection.device.as_ref(), connection.capabilities);
         if !connection.flow.push_of_page(entry.offset, outgoing.len()) {
             return abandon_sync(connection, ErrorCode::DataCorrupt.into(), Timestamp(0));
         }

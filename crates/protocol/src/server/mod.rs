@@ -193,7 +193,7 @@ impl ServerConnection {
             // Only a page can have a gap.
             return self.need_sync(entry.offset);
         }
-        let outgoing = EntryEncoder::of(entry, self.device.as_ref());
+        let outgoing = EntryEncoder::of(entry, self.device.as_ref(), self.capabilities);
         if self.decide_push(entry.offset, outgoing.len()) == PushDecision::Push {
             answer::put_entry(&mut self.output, self.version, &outgoing);
         }
@@ -369,7 +369,7 @@ impl ServerConnection {
     /// Returns `true` if the client gets a gap in place of `entry`, because that has a stub and the client knows none.
     fn hides(&self, entry: &InboxEntry) -> bool {
         !self.capabilities.contains(Capabilities::ATTRIBUTES)
-            && EntryEncoder::of(entry, self.device.as_ref()).is_stub()
+            && EntryEncoder::of(entry, self.device.as_ref(), self.capabilities).is_stub()
     }
 
     fn forget_presences(&mut self) {

@@ -53,7 +53,7 @@ fn client() -> [(ClientFrame, Value); 4] {
 }
 
 /// Returns frames of a server, each with its attributes as JSON.
-fn server() -> [(ServerFrame, Value); 3] {
+fn server() -> [(ServerFrame, Value); 4] {
     let expiring = with(text("hello"), |attributes| attributes.expires_at = Some(END));
     let own = OwnSent {
         offset: Offset(19),
@@ -62,6 +62,7 @@ fn server() -> [(ServerFrame, Value); 3] {
         id: id(19),
         sent_at: Timestamp(START),
         expires_at: Some(END),
+        body_hash: None,
     };
     let body =
         with(text("hello").to_stub(), |attributes| attributes.current_timer = Timer::from_seconds(3_600));
@@ -72,6 +73,10 @@ fn server() -> [(ServerFrame, Value); 3] {
         (
             ServerFrame::HistoryEntry(HistoryItem { request: RequestId(5), entry }),
             json!({"current_timer": 3_600}),
+        ),
+        (
+            ServerFrame::Entry(Entry::OwnSent(OwnSent { body_hash: Some([7; 8]), ..own })),
+            json!({"body_hash": "0707070707070707", "expires_at": END.0}),
         ),
     ]
 }

@@ -174,6 +174,7 @@ fn own(offset: u64) -> Entry {
         id: id(offset as u8),
         sent_at: Timestamp(START + 3_000),
         expires_at: None,
+        body_hash: None,
     })
 }
 

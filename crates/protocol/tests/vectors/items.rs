@@ -57,6 +57,7 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
                 id: *id,
                 sent_at: *sent_at,
                 expires_at: None,
+                body_hash: None,
             };
             ("QueuedSent", own_to_json(&own))
         }
@@ -295,6 +296,7 @@ fn own_from_json(fields: &Fields<'_>) -> OwnSent {
         id: fields.id("id"),
         sent_at: Timestamp(fields.u64("sent_at")),
         expires_at: None,
+        body_hash: None,
     }
 }
 
