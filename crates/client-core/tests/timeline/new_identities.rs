@@ -11,6 +11,7 @@ use super::{lines, whole_page};
 use crate::encryption::account::{add, failure};
 use crate::encryption::chat::{approved, assert_quiet, change, create_group, direct, history, say, to};
 use crate::encryption::content::{ALICE, BOB, changes, crafted, send, world_with_timelines, write};
+use crate::encryption::removal::lose;
 use crate::world::{World, user};
 
 const CLOSED: &str = "(closed)";
@@ -322,6 +323,29 @@ fn user_whose_identity_a_restore_has_lost_starts_over_and_is_admitted_by_a_devic
     assert!(
         history(&mut world, new, &to("alice")).ends_with(&["again".to_owned(), "welcome back".to_owned()])
     );
+}
+
+#[test]
+fn device_that_has_lost_its_root_keys_marks_only_the_texts_of_the_lost_device() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    for (at, text) in [(ALICE, "one"), (laptop, "two"), (ALICE, "three")] {
+        write(&mut world, at, &to("bob"), text);
+    }
+    world.calm();
+    // Bob starts over on another device, which then lets the first one in again.
+    let new = start_over(&mut world, BOB);
+    world.restart(BOB);
+    world.calm();
+    world.carry_out(BOB, EncryptionQuery::RequestApproval);
+    world.approve(new, BOB);
+    world.calm();
+    world.carry_out(ALICE, lose("laptop"));
+    world.calm();
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(shown(&mut world, BOB, &to("alice")), ["one", "(doubtful) two", "three"]);
+    assert!(!history(&mut world, BOB, &to("alice")).contains(&"one".to_owned()));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_client_base::placeholder;
-use iris_e2ee::{ContentKind, DecryptError, Decrypted, DerivedKeys, Header, Incoming, RootKey};
+use iris_e2ee::{ContentKind, DecryptError, Decrypted, DerivedKeys, Header, Incoming, Member, RootKey};
 use iris_types::hook::is_hook_change;
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
@@ -119,6 +119,9 @@ impl Conversation {
                     self.complete_floors(w)?;
                 }
                 let is_doubtful = self.is_doubtful(w, message, &verified, keys, source)?;
+                let Decrypted { device, key, .. } = &verified.message;
+                let signer = Member { user: message.from.clone(), device: device.clone(), key: *key };
+                self.note_signer(w, message.body, signer);
                 if is_former {
                     self.former_text_read(message.from, verified.identity, message.seq);
                 }

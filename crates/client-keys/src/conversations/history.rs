@@ -66,7 +66,16 @@ impl Conversation {
             }
             // A timeline can still have the text, and cannot find out any more which device has signed it.
             if entry.body.kind() == BodyKind::NO_KEY
-                && self.follows_loss(w, &entry.from, entry.seq, entry.sent_at)
+                && self.follows_loss(
+                    w,
+                    &Encrypted {
+                        seq: entry.seq,
+                        id: entry.id,
+                        from: &entry.from,
+                        sent_at: entry.sent_at,
+                        body: &delivered,
+                    },
+                )
             {
                 entry.body = no_key_after_loss();
             }

@@ -7,13 +7,15 @@ use std::collections::BTreeSet;
 
 use iris_client_base::marked_as_doubtful;
 use iris_e2ee::{
-    Admissions, CollectTree, Decrypted, DeviceList, IdentityHash, Member, MlsGroup, RootKey, Withdrawal,
+    Admissions, CollectTree, Decrypted, DeviceList, Header, IdentityHash, Member, MlsGroup, RootKey,
+    Withdrawal,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, Seq, Timestamp, UserId};
+use iris_types::{Body, Timestamp, UserId};
 
 use super::apply::lists_of;
 use super::encrypted::{Encrypted, Source};
+use super::fields::{Field, encode};
 use super::halt::Step;
 use super::state::resets::identity_of;
 use super::state::{Conversation, Work};
@@ -77,14 +79,35 @@ impl Conversation {
         Ok(!was_admitted || is_planted(Bug::RetiredDeviceMarked))
     }
 
+    /// Records the device that has signed an encrypted body, for [`Self::follows_loss`].
+    pub(super) fn note_signer(&mut self, w: &mut Work<'_>, body: &Body, signer: Member) {
+        let Ok(header) = Header::of(body.bytes()) else { return }; // A body that was signed has a header.
+        let name = self.name(format_args!("signers/{}", signer.user));
+        let signers = self.signers.entry(signer.user.clone()).or_default();
+        if signers.add(header, signer) {
+            w.cx.put(name, encode(|writer| signers.put(writer)));
+        }
+    }
+
     /// Returns `true` if a device that its author has lost can have written a message, as far as that shows without its key.
-    pub(super) fn follows_loss(&self, w: &Work<'_>, user: &UserId, seq: Seq, sent_at: Timestamp) -> bool {
+    /// If its signer is not known, that can be any of the author's devices.
+    pub(super) fn follows_loss(&self, w: &Work<'_>, message: &Encrypted<'_>) -> bool {
+        let Encrypted { from: user, seq, sent_at, body, .. } = *message;
+        let known = self.signers.get(user).zip(Header::of(body.bytes()).ok());
+        let signers: Vec<&Member> =
+            known.into_iter().flat_map(|(signers, header)| signers.of(header)).collect();
+        let has_lost_signer = |list: &DeviceList| {
+            let is_lost = |signer: &&Member| {
+                list.has_lost(signer) && (w.users.is_strict() || list.was_withdrawn_at(signer, sent_at))
+            };
+            signers.is_empty() || signers.iter().any(is_lost)
+        };
         // Key events that the server has lost may have admitted an identity earlier.
         let is_later = |list: &&DeviceList| {
             self.trusted.is_none() && self.floors.is_before(seq, user, identity_of(list.identity()))
         };
         let mut lists = lists_of(w.users, user).into_iter().filter(|list| !is_later(list));
-        lists.any(|list| has_lost_by(w, list, sent_at))
+        lists.any(|list| has_lost_by(w, list, sent_at) && has_lost_signer(list))
     }
 
     /// Returns the users who have a leaf in `group` that the current admissions show as withdrawn.

@@ -63,7 +63,10 @@ impl Conversation {
             Ok(bytes) => {
                 let sent = &mut self.change().sent_since_re_key;
                 *sent = sent.saturating_add(1);
-                return Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid());
+                let body = Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid())?;
+                let signer = own.key.member().clone();
+                self.note_signer(w, &body, signer);
+                return Ok(body);
             }
             Err(EncryptError::ReKeyNeeded) => self.change().must_re_key = true,
             Err(EncryptError::NotMember | EncryptError::Stale) => self.drop_secrets(w),

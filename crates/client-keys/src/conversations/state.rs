@@ -11,6 +11,7 @@ pub(super) mod readers;
 pub(super) mod reading;
 pub(super) mod resets;
 pub(super) mod roster;
+pub(super) mod signers;
 pub(super) mod waiting;
 pub(super) mod writing;
 
@@ -34,6 +35,7 @@ use self::readers::{Journaled, Readers};
 use self::reading::{LogCheck, Reading};
 use self::resets::Resets;
 use self::roster::{GroupQuery, RosterState};
+use self::signers::Signers;
 use self::waiting::WaitingMessages;
 use self::writing::{Agreement, OldClients, OwnKeyEvent, Planning};
 use super::halt::{Halt, Step};
@@ -249,6 +251,8 @@ pub(super) struct Conversation {
     /// Likewise.
     pub(super) floors: KnownFloors,
     pub(super) resets: Resets,
+    /// The devices that have signed messages here, by author.
+    pub(super) signers: BTreeMap<UserId, Signers>,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -321,6 +325,7 @@ impl Conversation {
             boxes: Boxes::default(),
             floors: KnownFloors::default(),
             resets: Resets::default(),
+            signers: BTreeMap::new(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,

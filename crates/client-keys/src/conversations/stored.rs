@@ -11,6 +11,7 @@
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
+//! | `/signers/USER` | the [`Signers`] of that user's messages |
 //! | `/interrupted` | the ids of the messages that were waiting when a restore was noticed |
 //!
 //! A damaged value is dropped with all that depends on it. The device then gets the keys again like a new one.
@@ -29,6 +30,7 @@ use super::state::floors::KnownFloors;
 use super::state::known_users::{KnownUser, KnownUsers};
 use super::state::readers::{Readers, Removal};
 use super::state::resets::Resets;
+use super::state::signers::Signers;
 use super::state::writing::OwnKeyEvent;
 use super::state::{Conversation, OpenRequest, Record, Trusted, Unsaved};
 use crate::context::Context;
@@ -45,7 +47,9 @@ impl Conversation {
             .iter()
             .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
         let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
-        let obsolete = epochs.chain(waiting).chain([self.name("own"), self.name("lost roots")]).collect();
+        let signers = self.signers.keys().map(|user| self.name(format_args!("signers/{user}")));
+        let single = [self.name("own"), self.name("lost roots")];
+        let obsolete = epochs.chain(waiting).chain(signers).chain(single).collect();
         let unsaved = Unsaved {
             record: true,
             admissions: true,
@@ -123,6 +127,13 @@ impl Conversation {
         }
         this.resets = take(values, "resets", decode).unwrap_or_default();
         this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
+        let authors: Vec<UserId> =
+            values.keys().filter_map(|name| UserId::new(name.strip_prefix("signers/")?).ok()).collect();
+        for user in authors {
+            if let Some(signers) = take(values, &format!("signers/{user}"), decode) {
+                this.signers.insert(user, signers);
+            }
+        }
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
             return Some(this);
@@ -209,6 +220,7 @@ structs! {
     KnownRoots { trusted_up_to, hashes, headers; lost: Default::default() }
     KnownFloors { of, from, followed_from, is_complete, trail, remembered, undelivered }
     KnownUsers { users }
+    Signers { spans }
     KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
