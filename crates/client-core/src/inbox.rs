@@ -11,7 +11,7 @@ use iris_types::limits::{
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
-use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
+use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset, Timestamp};
 
 use self::cursor_check::{CursorCheck, LastEntry};
 use crate::conversations::Conversations;
@@ -116,8 +116,8 @@ impl Inbox {
     }
 
     /// Prepares the sync on a new connection. `cursor` is the device's cursor as the server has stored it.
-    pub(crate) fn connected(&mut self, cursor: Cursor) {
-        self.check.connected(cursor);
+    pub(crate) fn connected(&mut self, cursor: Cursor, server_time: Timestamp) {
+        self.check.connected(cursor, self.last_entry(), self.last_message, server_time);
         self.is_accepted = false;
         // If the local database is new, the device has fewer entries than it has acknowledged. It acknowledges them
         // again.
@@ -188,6 +188,11 @@ impl Inbox {
         self.check.confirm(self.last_entry(), has_gap, first)
     }
 
+    /// Returns `true` before the first page if a restore may have replaced the device's last entries by others that have expired.
+    pub(crate) const fn may_hide_gap(&self) -> bool {
+        self.check.may_hide_gap()
+    }
+
     /// Returns `true` if the server has put off the first sync of this connection, and may have lost the device's last entry.
     pub(crate) fn is_check_put_off(&self) -> bool {
         let is_unconfirmed = !self.is_cursor_known() && !self.is_behind(self.check.server_cursor().offset);
@@ -210,7 +215,7 @@ impl Inbox {
         self.remote(self.received)
     }
 
-    /// Returns `true` if the server has accepted the device's cursor unchecked, because the entries behind it were gone. The device
+    /// Returns `true` if the server has accepted the device's cursor unchecked, because its entry was gone. The device
     /// asks when it finds a new generation.
     pub(crate) fn take_unchecked(&mut self) -> bool {
         self.check.take_unchecked()

@@ -102,11 +102,6 @@ impl ClientCore {
             ConnectionEvent::Refused { request, refusal, server_time } => {
                 self.refused(request, refusal, server_time, now)
             }
-            ConnectionEvent::Entries { gap, entries }
-                if !self.inbox.confirm_cursor(gap.is_some(), entries.first()) =>
-            {
-                self.restore_found(self.inbox.cursor(), now)
-            }
             ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(false, None) => {
                 self.restore_found(self.inbox.cursor(), now)
             }
@@ -164,7 +159,10 @@ impl ClientCore {
         self.clock.correct(attached.server_time, now);
         self.window = self.config.window.min(usize::from(requests_max)).max(1);
         self.link.logged_in(now.monotonic);
-        self.inbox.connected(Cursor { offset: attached.cursor, fingerprint: attached.fingerprint });
+        self.inbox.connected(
+            Cursor { offset: attached.cursor, fingerprint: attached.fingerprint },
+            attached.server_time,
+        );
         self.outbox.resume();
         self.journal_work().logged_in();
         self.outputs.event(ClientEvent::Ready);
@@ -221,6 +219,14 @@ impl ClientCore {
         mut entries: Vec<Entry>,
         now: Now,
     ) -> Result<(), MissingEntries> {
+        let may_hide_gap = gap.is_none() && self.inbox.may_hide_gap();
+        if !self.inbox.confirm_cursor(gap.is_some(), entries.first()) {
+            self.restore_found(self.inbox.cursor(), now);
+            return Ok(());
+        }
+        if may_hide_gap && let Some((keys, mut turn)) = self.keys_at(now) {
+            keys.end_transcripts(&mut turn);
+        }
         for entry in &mut entries {
             if let Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) = entry {
                 let is_direct = matches!(message.with, ConversationTitle::User(_));

@@ -2,6 +2,7 @@
 
 use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage, Query};
 use iris_protocol::Versions;
+use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::{ErrorCode, GroupChange, Policy, Refusal, Role, Target};
 
 use super::account::{at_each_store, copy_of};
@@ -491,4 +492,55 @@ fn key_event_is_made_anew_after_a_restore_that_the_inbox_does_not_show() {
     world.restart(BOB);
     world.calm();
     assert_eq!(delivered(&world, BOB), ["hello"]);
+}
+
+fn has_noticed_restore(world: &World, at: usize) -> bool {
+    world.devices[at].events.iter().any(|event| matches!(event, ClientEvent::ServerRestored { .. }))
+}
+
+#[test]
+fn restore_is_noticed_if_the_expired_entries_end_exactly_at_the_cursor() {
+    let mut world = alice_and_bob(true);
+    say(&mut world, BOB, &to("alice"), "kept");
+    world.calm();
+    world.turn_off(BOB);
+    let backup = world.server.clone();
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.calm();
+    world.turn_off(ALICE);
+    let cursor = world.devices[ALICE].database.cursor();
+    world.restore_server(backup);
+    world.server.keys.values_mut().for_each(|keys| keys.generation += 1);
+    world.restart(BOB);
+    say(&mut world, BOB, &to("alice"), "expires");
+    world.calm();
+    assert_eq!(world.server.last(&user("alice")), cursor);
+    world.pass_ms(31 * 86_400_000);
+    world.server.trimmed_to.insert(user("alice"), cursor.0);
+    world.restart(ALICE);
+    world.calm();
+    assert!(has_noticed_restore(&world, ALICE));
+    assert_quiet(&world);
+}
+
+#[test]
+fn lost_key_event_raises_no_alarm_before_the_first_sync_has_shown_the_restore() {
+    let mut world = alice_and_bob(true);
+    let backup = world.server.clone();
+    world.turn_off(BOB);
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.turn_off(ALICE);
+    // Bob gets the message, but not the key event that it names.
+    world.server.key_log(direct()).is_stalled = true;
+    world.restart(BOB);
+    world.run_for_ms(KEY_WAIT_MS_MAX + 1_000);
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.server.refuses_syncs = true;
+    world.restart(BOB);
+    world.run_for_ms(5_000);
+    world.server.refuses_syncs = false;
+    world.calm();
+    assert!(has_noticed_restore(&world, BOB));
+    assert_quiet(&world);
 }

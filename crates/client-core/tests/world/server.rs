@@ -142,7 +142,10 @@ impl Server {
                 self.refused(ErrorCode::CursorInvalid)
             }
             Request::ReadInbox { after, check: CursorCheck::Claimed(Some(fingerprint)) }
-                if self.entry(user, after).is_none_or(|entry| entry.item.fingerprint() != fingerprint) =>
+                if after.0 > self.trimmed_to.get(user).copied().unwrap_or(0)
+                    && self
+                        .entry(user, after)
+                        .is_none_or(|entry| entry.item.fingerprint() != fingerprint) =>
             {
                 self.refused(ErrorCode::CursorInvalid)
             }

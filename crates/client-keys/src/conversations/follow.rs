@@ -193,7 +193,12 @@ impl Conversation {
                     self.read_key_log();
                     return false;
                 }
-                self.report_fork(w, seq, &from);
+                // The first sync can still show that a restore has lost the message together with its key event.
+                if w.users.has_inbox() {
+                    self.report_fork(w, seq, &from);
+                } else {
+                    self.reading.is_fork_suspected = true;
+                }
             }
         }
         if self.record.is_behind {

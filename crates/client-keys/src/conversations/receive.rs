@@ -164,6 +164,15 @@ impl Conversation {
 impl Keys {
     /// Keeps an arrival until those before it are processed. Returns `false` if the server sends far more than it may.
     pub fn hold_arrival(&mut self, arrival: Arrival, now: Monotonic) -> bool {
+        if !self.users.has_inbox() {
+            self.users.inbox_arrived();
+            for conversation in self.conversations.all.values_mut() {
+                if std::mem::take(&mut conversation.reading.is_fork_suspected) {
+                    conversation.read_key_log();
+                    self.conversations.due.insert(conversation.id);
+                }
+            }
+        }
         let held = &mut self.conversations.inbox;
         held.bytes += arrival.bytes();
         held.arrivals.push_back((arrival, Patience::new(self.users.moment(), now)));

@@ -70,6 +70,8 @@ pub(super) struct Check {
     pub(super) has_read: bool,
     /// The server's generation, once this connection has read the device list.
     pub(super) generation: Option<u16>,
+    /// `true` once the server has answered a sync on this connection, and so has not reported a restore.
+    has_inbox: bool,
     /// `true` if the checks cannot bring about what messages wait for, so that those leave without it.
     pub(super) is_stuck: bool,
 }
@@ -90,6 +92,15 @@ impl Check {
 }
 
 impl Users {
+    /// Returns `true` once the server has accepted the device's cursor on this connection.
+    pub(crate) const fn has_inbox(&self) -> bool {
+        self.check.has_inbox
+    }
+
+    pub(crate) const fn inbox_arrived(&mut self) {
+        self.check.has_inbox = true;
+    }
+
     pub(crate) const fn generation(&self) -> Option<u16> {
         self.check.generation
     }

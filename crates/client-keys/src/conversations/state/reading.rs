@@ -39,6 +39,8 @@ pub(crate) struct Reading {
     pub(crate) search: Option<KeyEventNumber>,
     /// The key event for which the key log was read once more, because a message has named it.
     pub(crate) awaited: KeyEventNumber,
+    /// `true` if the key log lacks a key event that a message has named, and the alarm waits for the first sync.
+    pub(crate) is_fork_suspected: bool,
     /// `true` once an alarm has said that a message belongs to another key log.
     pub(crate) is_fork_reported: bool,
 }
