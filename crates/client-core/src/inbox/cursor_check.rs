@@ -3,12 +3,10 @@
 //! The cursors here have the server's offsets.
 
 use iris_protocol::client::Entry;
+use iris_types::limits::INBOX_ENTRY_KEPT_MS;
 use iris_types::{Cursor, Offset, Timestamp};
 
 use crate::journal::LastMessage;
-
-/// Milliseconds for which a server certainly keeps an inbox entry that a device has not acknowledged (29 days).
-const ENTRY_KEPT_MS: u64 = 29 * 24 * 3_600_000;
 
 /// The state of that check.
 #[derive(Debug, Default)]
@@ -51,7 +49,7 @@ impl CursorCheck {
         // If the expired entries end exactly at the cursor, no gap follows. For a message one does, because the sync begins before it.
         self.may_have_expired = server_cursor.offset < last.cursor.offset
             && last.message.is_none()
-            && newest.is_some_and(|message| server_time.millis_since(message.sent_at) >= ENTRY_KEPT_MS);
+            && newest.is_some_and(|message| server_time.millis_since(message.sent_at) >= INBOX_ENTRY_KEPT_MS);
     }
 
     /// Returns `true` before the first page if entries that the device lacks may have expired without a gap.

@@ -91,3 +91,5 @@ pub const FILE_REQUEST_MS_MAX: u64 = 300_000;
 pub const UPLOAD_ROUNDS_MAX: u32 = 3;
 /// Maximum number of names that a download tries in a folder: `a.txt`, `a (2).txt` and so on.
 pub const SAVED_NAMES_MAX: u32 = 1_000;
+/// Milliseconds for which a server certainly keeps an inbox entry that a device has not acknowledged (29 days).
+pub const INBOX_ENTRY_KEPT_MS: u64 = 29 * 24 * 3_600_000;

@@ -44,7 +44,7 @@ pub const ONE_TIME_SECRETS_MAX: usize = 400;
 /// Milliseconds after which a device replaces its signed prekey (7 days).
 pub const SIGNED_PREKEY_RENEWAL_MS: u64 = 7 * 24 * 3_600_000;
 /// Milliseconds for which a device keeps the secret of a replaced signed prekey (35 days). A Welcome may wait in an inbox
-/// for [`super::INBOX_TTL_MS`].
+/// for 30 days.
 pub const SIGNED_PREKEY_KEPT_MS: u64 = 35 * 24 * 3_600_000;
 /// Maximum age in milliseconds of a signed prekey with which a device is added to an MLS group (42 days). It limits how
 /// long a server can present one whose secret was stolen.
