@@ -12,6 +12,7 @@ pub(crate) mod chat;
 mod collusion;
 mod contacts;
 pub(crate) mod content;
+mod copies;
 mod deletions;
 mod devices;
 mod direct;

@@ -1,4 +1,4 @@
-//! Conversations after the server or the database of a device was restored from a backup.
+//! Conversations after the server was restored from a backup.
 
 use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage, Query};
 use iris_protocol::Versions;
@@ -11,10 +11,10 @@ use super::random::seeds;
 use crate::world::server::Server;
 use crate::world::{Death, World, text, user};
 
-const ALICE: usize = 0;
-const BOB: usize = 1;
+pub(super) const ALICE: usize = 0;
+pub(super) const BOB: usize = 1;
 
-fn alice_and_bob(key_backup: bool) -> World {
+pub(super) fn alice_and_bob(key_backup: bool) -> World {
     let mut world = World::new(Versions::ALL);
     for name in ["alice", "bob"] {
         world.add_encrypted(name, "phone", EncryptionConfig { key_backup, ..EncryptionConfig::default() });
@@ -36,7 +36,7 @@ fn backup_before_bob_reads(world: &mut World) -> Server {
 }
 
 /// Returns the texts that the application has got, from the inbox or late.
-fn delivered(world: &World, at: usize) -> Vec<String> {
+pub(super) fn delivered(world: &World, at: usize) -> Vec<String> {
     let words = |event: &ClientEvent| match event {
         ClientEvent::Message { message, .. }
         | ClientEvent::Encryption(EncryptionEvent::Decrypted { message, .. }) => {
@@ -60,7 +60,7 @@ fn has_root_key(world: &World, at: usize) -> bool {
 }
 
 /// Runs this number of rounds in which each device takes a step, or fewer if nothing is left to do.
-fn take_steps(world: &mut World, steps: usize) -> bool {
+pub(super) fn take_steps(world: &mut World, steps: usize) -> bool {
     (0..steps).all(|_| world.step())
 }
 
@@ -262,118 +262,6 @@ fn own_message_that_the_inbox_settles_after_a_restore_is_stored_as_encrypted() {
     world.calm();
     assert!(!world.server.refuses_next_cursor);
     assert_eq!(read(&world, ALICE, direct()).pop().unwrap(), "two");
-}
-
-#[test]
-fn message_of_a_copy_of_the_device_raises_no_alarm() {
-    for steps in 0.. {
-        println!("{steps} steps");
-        let mut world = alice_and_bob(true);
-        world.send(ALICE, NewMessage::new(to("bob"), text("one")));
-        world.step();
-        if !take_steps(&mut world, steps) || !world.server.sends.is_empty() {
-            return assert!(steps > 4);
-        }
-        let original = world.devices[ALICE].database.clone();
-        // The copy stops before it acknowledges anything, so that the original does not notice it.
-        world.run_until(|world| !world.server.sends.is_empty());
-        world.devices[ALICE].database = original;
-        world.restart(ALICE);
-        world.drain();
-        say(&mut world, ALICE, &to("bob"), "two");
-        say(&mut world, BOB, &to("alice"), "three");
-        world.calm();
-        assert_eq!(read(&world, BOB, direct()), ["one", "two", "three"]);
-        assert_quiet(&world);
-    }
-}
-
-#[test]
-fn message_that_two_copies_of_the_device_have_encrypted_in_one_key_epoch_raises_no_alarm() {
-    let mut world = alice_and_bob(true);
-    world.send(ALICE, NewMessage::new(to("bob"), text("one")));
-    world.send(ALICE, NewMessage::new(to("bob"), text("two")));
-    world.run_until(|world| world.devices[ALICE].database.restored().unsent.len() == 2);
-    let copy = world.devices[ALICE].database.clone();
-    world.turn_off(ALICE);
-    // Bob begins the key epoch, so that both copies can write in it.
-    say(&mut world, BOB, &to("alice"), "hello");
-    // The original sends "one", so the copy encrypts "two" with another sender key.
-    world.server.refuse_sends.extend([None, Some(Refusal::after(ErrorCode::Unavailable, 1_000))]);
-    world.restart(ALICE);
-    world.drain();
-    let original = std::mem::replace(&mut world.devices[ALICE].database, copy);
-    // The acknowledgements of each copy are lost, so that the other does not notice it.
-    world.server.forget_cursors();
-    world.restart(ALICE);
-    world.run_until(|world| world.server.history_of(&user("alice"), &user("bob")).len() == 3);
-    world.server.forget_cursors();
-    world.devices[ALICE].database = original;
-    world.restart(ALICE);
-    world.drain();
-    say(&mut world, BOB, &to("alice"), "three");
-    world.calm();
-    let [_, _, of_original, .., of_copy, _] = &world.server.sends[..] else {
-        panic!("{:?}", world.server.sends)
-    };
-    assert_eq!((of_original.id, of_original.body.key_event()), (of_copy.id, of_copy.body.key_event()));
-    assert_ne!(of_original.body, of_copy.body);
-    assert_eq!(delivered(&world, ALICE).last().unwrap(), "three");
-    assert_quiet(&world);
-}
-
-#[test]
-fn message_that_a_copy_of_the_device_has_encrypted_again_raises_no_alarm() {
-    let mut world = alice_and_bob(true);
-    say(&mut world, ALICE, &to("bob"), "one");
-    world.calm();
-    world.server.refuse_sends.push_back(Some(Refusal::after(ErrorCode::Unavailable, 1_000)));
-    say(&mut world, ALICE, &to("bob"), "two");
-    let original = world.devices[ALICE].database.clone();
-    world.turn_off(ALICE);
-    // Bob's new device causes a re-key.
-    approved(&mut world, BOB, "laptop");
-    world.calm();
-    world.restart(ALICE);
-    world.run_until(|world| world.server.history_of(&user("alice"), &user("bob")).len() == 2);
-    // The copy's acknowledgements are lost, so that the original does not notice it.
-    world.server.forget_cursors();
-    world.devices[ALICE].database = original;
-    world.restart(ALICE);
-    world.drain();
-    say(&mut world, BOB, &to("alice"), "three");
-    world.calm();
-    let bodies = world.server.history_of(&user("alice"), &user("bob"));
-    assert!(bodies[1].body.key_event() > bodies[0].body.key_event());
-    assert_eq!(delivered(&world, ALICE), ["three"]);
-    assert_quiet(&world);
-}
-
-#[test]
-fn device_whose_own_database_is_set_back_writes_in_a_new_key_epoch_and_its_copy_reads_no_more() {
-    let mut world = alice_and_bob(true);
-    say(&mut world, BOB, &to("alice"), "one");
-    let copy = world.devices[BOB].database.clone();
-    say(&mut world, BOB, &to("alice"), "two");
-    say(&mut world, ALICE, &to("bob"), "three");
-    world.calm();
-    let original = std::mem::replace(&mut world.devices[BOB].database, copy);
-    world.restart(BOB);
-    say(&mut world, BOB, &to("alice"), "four");
-    world.calm();
-    say(&mut world, ALICE, &to("bob"), "five");
-    assert_eq!(read(&world, ALICE, direct()), ["one", "two", "three", "four", "five"]);
-    let lines = history(&mut world, BOB, &to("alice"));
-    assert_eq!(lines, ["one", "two", "three", "four", "five"]);
-    let bodies = world.server.history_of(&user("alice"), &user("bob"));
-    assert!(bodies[3].body.key_event() > bodies[1].body.key_event(), "a sender key was used twice");
-    assert_quiet(&world);
-
-    world.devices[BOB].database = original;
-    world.restart(BOB);
-    world.calm();
-    assert_eq!(read(&world, BOB, direct()), ["one", "two", "three"]);
-    assert!(!world.devices[BOB].has_keys());
 }
 
 /// Checks that the devices have each message of the server that they have had, and that new ones arrive.
