@@ -4,7 +4,7 @@
 //!
 //! - `pump.rs`, `answer.rs`, `refusals.rs`, `own_entry.rs`, `overload.rs`: what goes to the server, and what comes from it.
 //! - `encryption.rs`, `key_steps.rs`, `encrypting.rs`, `decrypting.rs`: the keys.
-//! - `drafts.rs`, `content.rs`: replies, edits, reactions, deletions and timers, on their way out and in.
+//! - `drafts.rs`, `content.rs`, `mentions.rs`: replies, edits, reactions, deletions, timers and mentions, on their way out and in.
 //! - `timeline.rs`, `timeline_news.rs`: the timeline.
 //! - `restores.rs`: the journal.
 //! - `tickets.rs`, `hooks.rs`: queries about files and webhooks.
@@ -17,6 +17,7 @@ mod encrypting;
 mod encryption;
 mod hooks;
 mod key_steps;
+mod mentions;
 mod overload;
 mod own_entry;
 mod pump;

@@ -3,11 +3,10 @@
 #![allow(clippy::unwrap_used)]
 
 use iris_client_core::{
-    Content, ContentError, Draft, FileError, FileInfo, FileOpener, FileSealer, MessageNumber, Piece,
-    Reference, mentions, pieces,
+    Content, ContentError, Draft, FileError, FileInfo, FileOpener, FileSealer, MessageNumber, Reference,
 };
 use iris_server_limits::FILE_PARTS_MAX;
-use iris_types::limits::{BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES, FORMAT_MARKERS_MAX};
+use iris_types::limits::{BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES};
 use iris_types::{BodyKind, MessageId};
 
 use crate::world::user;
@@ -44,26 +43,6 @@ fn open(file: &FileInfo, parts: &[Vec<u8>]) -> Result<Vec<u8>, FileError> {
         bytes.extend_from_slice(&opener.open(part)?);
     }
     opener.finish().map(|()| bytes)
-}
-
-/// Returns the pieces of a text, each styled one as `<styles:text>`.
-fn styled(text: &str) -> String {
-    let show = |piece: Piece| {
-        let flags = [
-            piece.bold,
-            piece.italic,
-            piece.strike,
-            piece.code,
-            piece.block,
-            piece.quote,
-            piece.mention.is_some(),
-        ];
-        let mut styles: String =
-            "biscBqm".chars().zip(flags).filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
-        styles.push_str(piece.language.as_deref().unwrap_or_default());
-        if styles.is_empty() { piece.text } else { format!("<{styles}:{}>", piece.text) }
-    };
-    pieces(text).into_iter().map(show).collect()
 }
 
 #[test]
@@ -125,57 +104,6 @@ fn draft_beyond_a_bound_is_refused_and_a_mere_text_stays_a_text() {
     }
     for seconds in [0, 3_599, 90 * 86_400 + 1] {
         assert_eq!(Draft::timer(Some(seconds)), Err(ContentError::Timer));
-    }
-}
-
-#[test]
-fn formatting_loses_its_markers() {
-    for (text, expected) in [
-        ("a **b** *c* _d_ ~~e~~ `f*`", "a <b:b> <i:c> <i:d> <s:e> <c:f*>"),
-        ("***ä***", "<bi:ä>"),
-        ("see\n```rust\nlet *a* = 1;\n```\nok", "see\n<Brust:let *a* = 1;>\nok"),
-        ("```\r\na\r\n```", "<B:a>"),
-        ("```a = 1\nb = 2```", "<B:a = 1\nb = 2>"),
-        ("> a\n> **b**\nanswer", "<q:a\n><bq:b>\nanswer"),
-        ("**https://a.example/_b_/c**", "<b:https://a.example/_b_/c>"),
-        ("- *a*\n# **b**", "- <i:a>\n# <b:b>"),
-    ] {
-        assert_eq!(styled(text), expected);
-    }
-}
-
-#[test]
-fn everything_else_stays_literal() {
-    for text in [
-        "<script>alert(1)</script> &amp; <b>a</b>",
-        "[bank](https://evil.example) ![a](b)",
-        "# a\n1. b\n* c\n---\n    d",
-        "2*3*4 and snake_case_name and /usr/_a_/b",
-        "¯\\_(ツ)_/¯",
-        ">_< and >5",
-        "https://a.example/?v=-_x_-1",
-        "```",
-        ">",
-    ] {
-        assert_eq!(styled(text), text);
-    }
-}
-
-#[test]
-fn mention_is_a_name_outside_code_and_addresses() {
-    assert_eq!(styled("@bob, **@a.b@c.org**. @bobさん"), "<m:@bob>, <bm:@a.b@c.org>. <m:@bob>さん");
-    assert_eq!(mentions("@carol @bob. (@carol)"), [user("carol"), user("bob")]);
-    assert_eq!(mentions("`@bob` a@bob.org https://a.example/@bob @ @böb\n```\n@bob\n```"), []);
-}
-
-#[test]
-fn deep_nesting_and_many_markers_give_a_bounded_number_of_pieces() {
-    for unit in ["> ", ">", "*a ", "*a* ", "_*", "[", "[a](", "`a` ", "``a`", "* ", "<a ", "~~a "] {
-        let half = unit.repeat(BODY_BYTES_MAX / 2 / unit.len());
-        let text = format!("{half}b{}", half.chars().rev().collect::<String>());
-        let pieces = pieces(&text);
-        assert!(pieces.len() <= 2 * FORMAT_MARKERS_MAX, "{unit}");
-        assert!(pieces.iter().any(|piece| piece.text.contains('b')), "{unit}");
     }
 }
 

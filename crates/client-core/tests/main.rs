@@ -12,5 +12,6 @@ mod overload;
 mod restored;
 mod sending;
 mod standing;
+mod text;
 mod timeline;
 mod world;

@@ -102,6 +102,7 @@ pub enum Command {
         to: Target,
         text: String,
         reply_to: Option<Reference>,
+        is_forwarded: bool,
         file: Value,
     },
     /// Saves the file of a message. `rest` has the further fields, which say where (`iris chat --json` only).

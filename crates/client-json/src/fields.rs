@@ -29,6 +29,7 @@ pub(crate) struct Send {
     #[cfg_attr(test, ts(optional, type = "Durability"))]
     durability: Option<String>,
     reply_to: Option<Pointer>,
+    forwarded: Option<bool>,
     #[cfg_attr(test, ts(as = "Option<crate::FileFields>"))]
     file: Option<Value>,
 }
@@ -315,7 +316,7 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
 impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
-        if self.reply_to.is_some() || self.file.is_some() {
+        if self.reply_to.is_some() || self.file.is_some() || self.forwarded == Some(true) {
             return self.with_content(id);
         }
         let body =
@@ -327,13 +328,14 @@ impl Send {
     fn with_content(self, id: Option<MessageId>) -> Result<Command, BadCommand> {
         if self.kind.is_some() || self.bytes.is_some() {
             return Err(BadCommand::Fields(
-                "reply_to and file go with text, not with kind and bytes".to_owned(),
+                "reply_to, forwarded and file go with text, not with kind and bytes".to_owned(),
             ));
         }
         let to = target("to", self.to, self.group)?;
         let durability = durability(self.durability.as_deref())?;
         let send = |to, body| Command::Send { to, body, id, durability };
-        match with_content(to, self.text.unwrap_or_default(), self.reply_to, self.file, send)? {
+        let is_forwarded = self.forwarded == Some(true);
+        match with_content(to, self.text.unwrap_or_default(), self.reply_to, self.file, is_forwarded, send)? {
             Command::SendFile { .. } if id.is_some() || self.durability.is_some() => Err(BadCommand::Fields(
                 "a file that is to be uploaded takes neither id nor durability".to_owned(),
             )),

@@ -13,7 +13,7 @@ pub struct FileFields {
     pub id: String,
     /// Without paths, control characters and direction characters.
     pub name: String,
-    /// Media type. A download has it only if it is audio, or if the bytes are JPEG, PNG, WebP or GIF.
+    /// Media type. A download has it only if it is audio or video, or if the bytes are JPEG, PNG, WebP or GIF.
     #[serde(rename = "type")]
     pub media_type: String,
     /// Bytes before encryption.

@@ -255,7 +255,13 @@ fn timeline_cases() -> Vec<(Value, Command)> {
         ),
         (
             json!({"send": {"to": "bob", "file": {"path": "a"}}}),
-            Command::SendFile { to, text: String::new(), reply_to: None, file: json!({"path": "a"}) },
+            Command::SendFile {
+                to,
+                text: String::new(),
+                reply_to: None,
+                is_forwarded: false,
+                file: json!({"path": "a"}),
+            },
         ),
         (
             json!({"edit": {"with": "bob", "message": named, "text": "no"}}),
@@ -354,7 +360,8 @@ fn a_reference_survives_a_bad_command() {
         json!({"typing": {"conversation": hex}}),
         json!({"send": {"to": "bob", "kind": 7, "bytes": "00", "reply_to": {"outbox_number": 1}}}),
         json!({"send": {"to": "bob", "text": "x", "reply_to": {"from": "bob"}}}),
-        json!({"edit": {"with": "bob", "message": {"outbox_number": 1}, "text": ""}}),
+        json!({"edit": {"with": "bob", "message": {"outbox_number": 1}}}),
+        json!({"send": {"to": "bob", "text": "x", "forwarded": true, "reply_to": {"outbox_number": 1}}}),
         json!({"delete": {"with": "bob", "message": {"outbox_number": 1}, "text": "x"}}),
         json!({"timer": {"with": "bob"}}),
         json!({"timer": {"with": "bob", "seconds": 5}}),

@@ -2,7 +2,7 @@
 
 use std::task::Poll;
 
-use iris_client_base::MessageName;
+use iris_client_base::{Content, MessageName};
 use iris_types::limits::QUERIES_MAX;
 use iris_types::{MessageId, Seq, Target, Timestamp};
 
@@ -19,6 +19,7 @@ pub struct TargetFacts {
     pub is_deleted: bool,
     /// `true` for the notice of a webhook, which can only be deleted.
     pub is_notice: bool,
+    pub has_file: bool,
     pub edits: Vec<(Seq, MessageId)>,
     /// Greatest version of an edit, 0 if there is none.
     pub edit_version: u64,
@@ -106,6 +107,10 @@ impl Transaction<'_> {
             seq,
             is_deleted: message.is_deleted(),
             is_notice: message.entry.body.is_notice(),
+            has_file: matches!(
+                Content::of(&message.entry.body),
+                Some(Content::Message { file: Some(_), .. })
+            ),
             edits: edits.iter().filter(|edit| edit.base == base).map(|edit| (edit.seq, edit.id)).collect(),
             edit_version: edits.iter().map(version).max().unwrap_or(0),
             has_doubtful_edit: edits.last().is_some_and(|edit| edit.is_doubtful),

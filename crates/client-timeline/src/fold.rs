@@ -1,6 +1,8 @@
 //! Folds a message and its relations into the content of an item.
 
-use iris_client_base::{Content, Reference};
+use std::collections::BTreeMap;
+
+use iris_client_base::{Content, Reference, is_forwarded};
 use iris_types::{Body, BodyKind, UserId};
 
 use super::item::{Doubt, ItemKind, MessageItem, Reaction};
@@ -37,6 +39,7 @@ pub(super) fn fold(author: &UserId, body: &Body, relations: &Relations) -> Folde
         earlier_text: (doubt == Some(Doubt::Edit)).then(|| versions.next().unwrap_or(&text).clone()),
         text: edited.cloned().unwrap_or(text),
         file,
+        is_forwarded: is_forwarded(body),
         is_edited: edited.is_some(),
         reactions: reactions(relations),
         doubt,
@@ -60,16 +63,20 @@ fn doubt(body: &Body, relations: &Relations) -> Option<Doubt> {
 }
 
 /// Groups the reactions by emoji. The order is that of the emoji's bytes, so that it does not change with their users.
+///
+/// Keyboards differ in whether they ask for the coloured form of an emoji. Both forms are one reaction, which has the longer.
 fn reactions(relations: &Relations) -> Vec<Reaction> {
-    let mut all: Vec<Reaction> = Vec::new();
+    let mut all: BTreeMap<String, Reaction> = BTreeMap::new();
     for reaction in &relations.reactions {
         for emoji in &reaction.texts {
-            let at = all.partition_point(|known| known.emoji < *emoji);
-            match all.get_mut(at) {
-                Some(known) if known.emoji == *emoji => known.users.push(reaction.by.clone()),
-                _ => all.insert(at, Reaction::new(emoji.clone(), vec![reaction.by.clone()])),
+            let known = all.entry(emoji.replace('\u{fe0f}', "")).or_default();
+            if emoji.len() > known.emoji.len() {
+                known.emoji.clone_from(emoji);
+            }
+            if known.users.last() != Some(&reaction.by) {
+                known.users.push(reaction.by.clone());
             }
         }
     }
-    all
+    all.into_values().collect()
 }

@@ -71,7 +71,10 @@ pub struct MessageItem {
     /// Latest version of the text, with its markers. It is empty for a file without a caption.
     pub text: String,
     pub pieces: Vec<Piece>,
+    /// The users whom the pieces mention, each once.
     pub mentions: Vec<UserId>,
+    /// `true` if the author has passed on somebody's text or file.
+    pub is_forwarded: bool,
     pub reply_to: Option<Quote>,
     pub file: Option<FileInfo>,
     pub is_edited: bool,

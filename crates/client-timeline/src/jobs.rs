@@ -16,7 +16,8 @@ use super::fields::decode;
 use super::intake::{Arrival, Intake};
 use super::keys::{self, CHAT, HEAD};
 use super::rows::{Head, earlier, structured};
-use super::search::{Decompose, Search};
+use super::search::Search;
+use super::sought::Decompose;
 use super::table::{Table, Turn};
 use super::unsent::Unsent;
 

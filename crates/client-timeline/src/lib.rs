@@ -74,7 +74,7 @@
 //! - `arrivals.rs`, `turn.rs`: the methods of [`Timeline`] that its caller uses. `jobs.rs`: the order of the work.
 //! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
 //! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `former.rs`, `leftovers.rs`: its changes.
-//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`, `current.rs`: its readers.
+//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `sought.rs`, `facts.rs`, `current.rs`: its readers.
 //! - `demand.rs`, `fetcher.rs`, `fetch.rs`, `withheld.rs`: history from the server.
 
 #![forbid(unsafe_code)]
@@ -101,6 +101,7 @@ mod page;
 mod relations;
 mod rows;
 mod search;
+mod sought;
 mod table;
 mod turn;
 mod unsent;
@@ -114,6 +115,6 @@ pub use current::{current_body, item_key};
 pub use facts::TargetFacts;
 pub use item::{Doubt, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
 pub use jobs::Timeline;
-pub use search::nfkd;
+pub use sought::nfkd;
 pub use table::Outputs;
 pub use turn::{Deleted, SyncState};

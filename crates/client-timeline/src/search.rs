@@ -5,26 +5,20 @@ use std::fmt;
 
 use iris_client_base::QueryNumber;
 use iris_types::limits::TIMELINE_BATCH_ROWS;
-use iris_types::{ConversationId, Target, Timestamp};
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::canonical_combining_class;
+use iris_types::{ConversationId, ConversationTitle, Target, Timestamp};
 
 use super::api::{Hit, SearchBatch};
 use super::chat::Chat;
 use super::item::Item;
 use super::keys::ITEM;
+use super::sought::{Decompose, Searched, Sought};
 use super::table::Transaction;
 use super::view::View;
-
-/// A function that returns a text in Unicode's normalisation form NFKD.
-pub(super) type Decompose = fn(&str) -> String;
 
 /// A search that is not finished.
 pub(super) struct Search {
     pub(super) query: QueryNumber,
-    /// Normalised text to look for.
-    sought: String,
-    decompose: Decompose,
+    sought: Sought,
     /// The conversations with items that are not read yet, ascending by their `until`.
     cursors: Vec<Cursor>,
     /// Hits, the newest first, which wait because another conversation may have newer ones.
@@ -38,6 +32,8 @@ pub(super) struct Search {
 #[derive(Clone)]
 pub(super) struct Cursor {
     with: Target,
+    /// The title of the group, or the name of the other user.
+    name: String,
     conversation: ConversationId,
     before: u64,
     /// None of them is later than this.
@@ -51,31 +47,6 @@ impl fmt::Debug for Search {
     }
 }
 
-/// Returns a text in Unicode's normalisation form NFKD, by the tables that this crate carries.
-#[must_use]
-pub fn nfkd(text: &str) -> String {
-    text.nfkd().collect()
-}
-
-/// Returns a text in the form in which it is compared: decomposed by NFKD, without accents, and in lower case.
-fn normalise(text: &str, decompose: Decompose) -> String {
-    if text.is_ascii() {
-        return text.to_ascii_lowercase();
-    }
-    let mut normalised = String::with_capacity(text.len());
-    let decomposed = decompose(text);
-    let letters = decomposed.chars().filter(|character| canonical_combining_class(*character) == 0);
-    for character in letters.flat_map(char::to_lowercase) {
-        match character {
-            // These two have no capital of their own in ordinary writing.
-            'ß' => normalised.push_str("ss"),
-            'ς' => normalised.push('σ'),
-            character => normalised.push(character),
-        }
-    }
-    normalised
-}
-
 impl Search {
     /// Begins a search in the conversation `only`, or in all. An empty text is found nowhere.
     pub(super) fn new(
@@ -87,10 +58,9 @@ impl Search {
         now: Timestamp,
         decompose: Decompose,
     ) -> Self {
-        let sought = normalise(text.trim(), decompose);
+        let sought = Sought::new(text, decompose);
         let since = only.filter(|only| !chats.contains_key(only)).map(|_| now);
-        let mut search =
-            Self { query, sought, decompose, cursors: Vec::new(), held: Vec::new(), left: limit, since };
+        let mut search = Self { query, sought, cursors: Vec::new(), held: Vec::new(), left: limit, since };
         for (conversation, chat) in chats.iter().filter(|(id, _)| only.is_none_or(|only| only == **id)) {
             if chat.hole().is_some() {
                 search.since = search.since.max(Some(chat.complete_since().unwrap_or(now)));
@@ -99,6 +69,7 @@ impl Search {
             if last.0 > 0 && !search.sought.is_empty() {
                 search.add(Cursor {
                     with: chat.with.clone(),
+                    name: name_of(chat).to_owned(),
                     conversation: *conversation,
                     before: u64::MAX,
                     until,
@@ -122,7 +93,7 @@ impl Search {
                 continue;
             }
             let line = view.stored_line(message);
-            if self.matches(&line.item) {
+            if self.matches(&line.item, &cursor.name) {
                 hits.push(Hit::new(cursor.with.clone(), conversation, view.complete(transaction, line)));
             }
         }
@@ -152,29 +123,18 @@ impl Search {
         self.cursors.insert(at, cursor);
     }
 
-    fn matches(&self, item: &Item) -> bool {
-        let has = |text: &str| normalise(text, self.decompose).contains(self.sought.as_str());
-        item.message().is_some_and(|it| has(&it.text) || it.file.as_ref().is_some_and(|file| has(&file.name)))
+    fn matches(&self, item: &Item, chat: &str) -> bool {
+        item.message().is_some_and(|message| {
+            let file_name = message.file.as_ref().map(|file| file.name.as_str());
+            self.sought.is_in(Searched { text: &message.text, file_name, from: item.from.as_str(), chat })
+        })
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn case_accents_and_widths_are_ignored() {
-        let pairs = [
-            ("Crème BRÛLÉE", "creme brulee"),
-            ("cre\u{300}me", "crème"),
-            ("STRASSE", "Straße"),
-            ("ΟΔΟΣ", "οδός"),
-            ("ｶﾀｶﾅ ＡＢＣ", "カタカナ abc"),
-            ("İstanbul", "istanbul"),
-        ];
-        for (one, other) in pairs {
-            assert_eq!(normalise(one, nfkd), normalise(other, nfkd));
-        }
-        assert_ne!(normalise("कि", nfkd), normalise("का", nfkd), "a vowel sign is no accent");
+fn name_of(chat: &Chat) -> &str {
+    match (&chat.with, &chat.title) {
+        (Target::User(user), _) => user.as_str(),
+        (_, Some(ConversationTitle::Group(title))) => title.as_str(),
+        _ => "",
     }
 }

@@ -1,6 +1,6 @@
 //! Turns the stored and the unsent messages of one conversation into items, with unsent relations applied.
 
-use iris_client_base::{Content, MessageName, MessageNumber, Piece, Reference, mentions, pieces};
+use iris_client_base::{Content, MessageName, MessageNumber, Piece, Reference, mentioned, pieces};
 use iris_types::limits::QUOTE_BYTES_MAX;
 use iris_types::{ConversationId, MessageId, Offset, Seq, Timestamp, UserId};
 
@@ -135,7 +135,7 @@ impl<'a> View<'a> {
             message.reply_to = reply_to.map(|reference| self.quote(transaction, &reference));
             if !transaction.is_missing_rows() {
                 message.pieces = pieces(&message.text);
-                message.mentions = mentions(&message.text);
+                message.mentions = mentioned(&message.pieces);
             }
         }
         item

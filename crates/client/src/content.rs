@@ -66,6 +66,22 @@ impl Draft {
         Ok(core::Draft::message(text, reply_to, file)?)
     }
 
+    /// Returns a text or a file that is marked as forwarded. Unlike a mere text, it needs an encrypted conversation.
+    ///
+    /// # Errors
+    /// [`ContentError`] if the message is empty or too long.
+    pub fn forwarded(text: &str, file: Option<FileInfo>) -> Result<Body, ContentError> {
+        Ok(core::Draft::forwarded(text, file)?)
+    }
+
+    /// Returns the edit that takes the caption from a file of this user. It fails later for a message without a file.
+    ///
+    /// # Errors
+    /// None so far.
+    pub fn without_caption(target: Reference) -> Result<Body, ContentError> {
+        Ok(core::Draft::without_caption(target)?)
+    }
+
     /// Returns a new text for a message of this user.
     ///
     /// # Errors

@@ -144,6 +144,7 @@ damaged = Hier fehlen Nachrichten: Der Server kann sie nicht mehr lesen
 quote-deleted = eine gelöschte Nachricht
 quote-missing = eine Nachricht, die nicht auf diesem Gerät ist
 edited = (geändert)
+forwarded = Weitergeleitet
 queued = in der Warteschlange
 undelivered = nicht zugestellt
 lost-by-server = vom Server verloren

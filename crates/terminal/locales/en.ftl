@@ -135,6 +135,7 @@ damaged = Messages are missing here: the server cannot read them any more
 quote-deleted = a deleted message
 quote-missing = a message that is not on this device
 edited = (edited)
+forwarded = Forwarded
 queued = queued
 undelivered = not delivered
 lost-by-server = lost by the server

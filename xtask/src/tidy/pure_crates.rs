@@ -62,7 +62,6 @@ const LIBRARIES: &[&str] = &[
     "serde_json",
     "zeroize",
     "minicbor",
-    "pulldown-cmark",
     "unicode-normalization",
     "aead-stream",
     "chacha20",

@@ -24,6 +24,7 @@ const FILE: u64 = 4;
 const LIFETIME: u64 = 5;
 const VERSION: u64 = 6;
 const EMOJI: u64 = 7;
+const FORWARDED: u64 = 8;
 const DRAFT_ATTRIBUTES: u64 = 100;
 const LIMIT: u64 = 101;
 
@@ -34,6 +35,9 @@ const TYPE_DELETION: u64 = 4;
 const TYPE_TIMER: u64 = 5;
 /// A type that no version will use.
 const TYPE_UNKNOWN: u64 = 0;
+
+/// The text of an edit that removes a caption: a space without width. Release 0.3 takes an edit without a text for malformed.
+const NO_CAPTION: &str = "\u{200b}";
 
 const FILE_ID: u64 = 0;
 const FILE_KEY: u64 = 1;
@@ -99,10 +103,11 @@ impl Content {
         write_map(fields)
     }
 
-    /// Returns the bytes of a draft with this content.
-    pub(super) fn to_draft_bytes(&self, attributes: Option<&Attributes>) -> Vec<u8> {
+    /// Returns the bytes with the keys that are no part of the content: the mark of a forwarded message, and a draft's attributes.
+    pub(super) fn to_bytes_with(&self, is_forwarded: bool, attributes: Option<&Attributes>) -> Vec<u8> {
         let attributes = attributes.map(Attributes::encode);
         let mut fields = self.fields();
+        fields.push((FORWARDED, is_forwarded.then_some(Value::Number(1))));
         fields.push((DRAFT_ATTRIBUTES, attributes.as_deref().map(Value::Bytes)));
         write_map(fields)
     }
@@ -118,7 +123,7 @@ impl Content {
             ],
             Self::Edit { target, version, text } => vec![
                 (TYPE, Some(Value::Number(TYPE_EDIT))),
-                (TEXT, Some(Value::Text(text))),
+                (TEXT, Some(Value::Text(if text.is_empty() { NO_CAPTION } else { text }))),
                 (TARGET, Some(reference_value(target))),
                 (VERSION, Some(Value::Number(*version))),
             ],
@@ -177,6 +182,14 @@ impl FileInfo {
 pub fn limit_of(body: &Body) -> Seq {
     let read = || Map::read(body.bytes()).ok()?.optional(LIMIT)?.u64().ok();
     Seq(body.kind().is_content().then(read).flatten().unwrap_or(0))
+}
+
+/// Returns `true` if the author of the message in a body has passed on somebody's text or file, also after [`super::show`].
+#[must_use]
+pub fn is_forwarded(body: &Body) -> bool {
+    let bytes =
+        body.shown().map(|shown| &shown.content).or_else(|| body.kind().is_content().then(|| body.bytes()));
+    bytes.and_then(|bytes| Map::read(bytes).ok()?.number(FORWARDED).ok()?) == Some(1)
 }
 
 /// Returns the attributes that the bytes of a draft have, `None` if they are not derived yet.
@@ -311,7 +324,9 @@ fn read_content(bytes: &[u8], is_draft: bool) -> Result<Content, Malformed> {
             Content::Message { text, reply_to, file, lifetime: map.number(LIFETIME)? }
         }
         TYPE_EDIT => {
-            Content::Edit { target: target()?, version: version()?, text: map.text()?.ok_or(Malformed)? }
+            let text =
+                Some(map.text()?.ok_or(Malformed)?).filter(|text| text != NO_CAPTION).unwrap_or_default();
+            Content::Edit { target: target()?, version: version()?, text }
         }
         TYPE_REACTION => Content::Reaction { target: target()?, version: version()?, emoji: map.emoji()? },
         TYPE_DELETION => Content::Deletion { target: target()? },

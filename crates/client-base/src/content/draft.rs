@@ -2,7 +2,7 @@
 
 use iris_types::{Attributes, Body, BodyKind, Seq, Timer, Timestamp};
 
-use super::cbor::draft_attributes;
+use super::cbor::{draft_attributes, is_forwarded};
 use super::error::ContentError;
 use super::file::FileInfo;
 use super::model::{Content, Reference, are_reactions};
@@ -16,6 +16,8 @@ pub struct Draft {
     pub content: Content,
     /// `None` until the draft is complete. They are stored, because all attempts have to carry the same ones.
     pub attributes: Option<Attributes>,
+    /// `true` for a message that passes on somebody's text or file. It is not in [`Content`], whose released variants cannot grow.
+    pub is_forwarded: bool,
 }
 
 impl Draft {
@@ -35,6 +37,26 @@ impl Draft {
             return Body::new(BodyKind::TEXT, text.to_owned().into()).map_err(|_| ContentError::TooLong);
         }
         Self::new(Content::Message { text: text.to_owned(), reply_to, file, lifetime: None }).to_body()
+    }
+
+    /// Returns a text or a file that is marked as forwarded. Unlike a mere text, it needs an encrypted conversation.
+    ///
+    /// # Errors
+    /// [`ContentError`] if the message is empty or too long.
+    pub fn forwarded(text: &str, file: Option<FileInfo>) -> Result<Body, ContentError> {
+        if text.is_empty() && file.is_none() {
+            return Err(ContentError::Empty);
+        }
+        let content = Content::Message { text: text.to_owned(), reply_to: None, file, lifetime: None };
+        Self { is_forwarded: true, ..Self::new(content) }.to_body()
+    }
+
+    /// Returns the edit that takes the caption from a file of this user. It fails later for a message without a file.
+    ///
+    /// # Errors
+    /// None so far.
+    pub fn without_caption(target: Reference) -> Result<Body, ContentError> {
+        Self::new(Content::Edit { target, version: 0, text: String::new() }).to_body()
     }
 
     /// Returns a new text for a message of this user.
@@ -88,7 +110,7 @@ impl Draft {
             }
             _ => None,
         };
-        Self { content, attributes }
+        Self { content, attributes, is_forwarded: false }
     }
 
     /// Returns the time at which a draft that was committed at `sent_at` disappears. `None` for other bodies.
@@ -122,17 +144,28 @@ impl Draft {
         if body.kind() != BodyKind::DRAFT {
             return None;
         }
-        Some(Self { content: Content::of(body)?, attributes: draft_attributes(body.bytes()) })
+        Some(Self {
+            content: Content::of(body)?,
+            attributes: draft_attributes(body.bytes()),
+            is_forwarded: is_forwarded(body),
+        })
     }
 
     pub fn to_body(&self) -> Result<Body, ContentError> {
-        let bytes = self.content.to_draft_bytes(self.attributes.as_ref());
+        let bytes = self.content.to_bytes_with(self.is_forwarded, self.attributes.as_ref());
         Body::new(BodyKind::DRAFT, bytes.into()).map_err(|_| ContentError::TooLong)
+    }
+
+    /// Returns the bytes that are encrypted.
+    pub fn to_plaintext(&self) -> Vec<u8> {
+        self.content.to_bytes_with(self.is_forwarded, None)
     }
 
     /// Returns the body that the readers of a complete draft get. `limit` is the last message that a change does not reach.
     pub fn to_sent_body(&self, limit: Seq) -> Option<Body> {
-        let body = Body::new(BodyKind::CONTENT, self.content.to_limited_bytes(limit).into()).ok()?;
+        let bytes =
+            if limit > Seq::ZERO { self.content.to_limited_bytes(limit) } else { self.to_plaintext() };
+        let body = Body::new(BodyKind::CONTENT, bytes.into()).ok()?;
         Some(body.with_attributes(self.attributes.clone()?))
     }
 }

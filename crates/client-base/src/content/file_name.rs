@@ -26,8 +26,9 @@ fn shorten(name: &str) -> String {
     if name.len() < FILE_NAME_BYTES_MAX {
         return name.to_owned();
     }
-    let extension = name.rfind('.').map(|at| &name[at..]).filter(|it| it.len() <= EXTENSION_BYTES);
-    let extension = extension.unwrap_or_default();
+    // It may have several parts, as `.tar.gz` has.
+    let ending = &name[name.ceil_char_boundary(name.len() - EXTENSION_BYTES)..];
+    let extension = ending.find('.').map_or("", |at| &ending[at..]);
     let stem = &name[..name.floor_char_boundary(FILE_NAME_BYTES_MAX - 1 - extension.len())];
     format!("{stem}{extension}")
 }
@@ -69,5 +70,6 @@ mod tests {
     fn long_name_keeps_its_extension() {
         let cleaned = clean_file_name(&format!("{}.jpeg", "ä".repeat(300)));
         assert_eq!(cleaned, format!("{}.jpeg", "ä".repeat(97)));
+        assert!(clean_file_name(&format!("{}.tar.gz", "a".repeat(300))).ends_with("a.tar.gz"));
     }
 }

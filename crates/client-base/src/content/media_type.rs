@@ -5,9 +5,19 @@ use iris_types::limits::MEDIA_TYPE_BYTES_MAX;
 
 /// Type of a file that is only saved.
 const OPAQUE: &str = "application/octet-stream";
-/// Types of sounds that a client plays.
-const SOUNDS: [&str; 7] =
-    ["audio/mp4", "audio/webm", "audio/ogg", "audio/mpeg", "audio/aac", "audio/wav", "audio/flac"];
+/// Types of sounds and videos that a client plays. No browser takes a file of such a type for a document.
+const PLAYED: [&str; 10] = [
+    "audio/mp4",
+    "audio/webm",
+    "audio/ogg",
+    "audio/mpeg",
+    "audio/aac",
+    "audio/wav",
+    "audio/flac",
+    "video/mp4",
+    "video/webm",
+    "video/quicktime",
+];
 
 /// Returns the media type of a JPEG, PNG, WebP or GIF by its first 12 bytes, `None` for anything else.
 #[must_use]
@@ -21,13 +31,13 @@ pub const fn picture_type(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// Returns the type for a file that begins with `bytes`: that of a picture, the `claimed` type of a sound, or else
+/// Returns the type for a file that begins with `bytes`: that of a picture, the `claimed` type of a sound or video, or else
 /// `application/octet-stream`.
 #[must_use]
 pub fn safe_media_type(bytes: &[u8], claimed: &str) -> &'static str {
     let claimed = claimed.split(';').next().unwrap_or_default().trim();
-    let sound = SOUNDS.into_iter().find(|sound| sound.eq_ignore_ascii_case(claimed));
-    picture_type(bytes).or(sound).unwrap_or(OPAQUE)
+    let played = PLAYED.into_iter().find(|played| played.eq_ignore_ascii_case(claimed));
+    picture_type(bytes).or(played).unwrap_or(OPAQUE)
 }
 
 /// Returns a claimed type if it is short and printable, and otherwise `application/octet-stream`.

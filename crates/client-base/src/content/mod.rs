@@ -4,7 +4,7 @@
 //! - `draft.rs`, `error.rs`: content on its way through the outbox.
 //! - `deletion.rs`: the messages that a deletion covers.
 //! - `shown.rs`: the form in which events carry content.
-//! - `formatting.rs`: styled pieces and mentions.
+//! - `text/`: formatting, links and mentions.
 //! - `file.rs`, `file_name.rs`, `media_type.rs`: the parts of files that need no network or disk.
 
 mod cbor;
@@ -13,21 +13,21 @@ mod draft;
 mod error;
 mod file;
 mod file_name;
-mod formatting;
 mod media_type;
 mod model;
 mod shown;
+mod text;
 
-pub use cbor::limit_of;
+pub use cbor::{is_forwarded, limit_of};
 pub use deletion::Deletion;
 pub use draft::Draft;
 pub use error::ContentError;
 pub use file::{FileInfo, FileOpener, FileSealer};
 pub use file_name::clean_file_name;
-pub use formatting::{Piece, mentions, pieces};
 pub use media_type::{picture_type, safe_media_type};
 pub use model::{Content, Reference};
 pub use shown::{
     Details, has_ended, is_hidden, is_no_key_after_loss, marked_as_doubtful, no_key_after_loss, placeholder,
     show, show_as,
 };
+pub use text::{Piece, link_pieces, member_named, mentioned, mentions, pieces, resolve_mentions};

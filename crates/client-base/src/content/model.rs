@@ -25,7 +25,7 @@ pub enum Reference {
 pub enum Content {
     /// A text, a file, or a file with its caption. The lifetime counts from sending.
     Message { text: String, reply_to: Option<Reference>, file: Option<FileInfo>, lifetime: Option<u32> },
-    /// A new text for a message of the same author.
+    /// A new text for a message of the same author. An empty one removes the caption of a file.
     Edit { target: Reference, version: u64, text: String },
     /// All emoji of the author on a message. An empty list withdraws them.
     Reaction { target: Reference, version: u64, emoji: Vec<String> },

@@ -4,9 +4,10 @@
 use bytes::Bytes;
 use iris_types::{Body, BodyKind, Shown, Timestamp, UserId};
 
+use super::cbor::is_forwarded;
 use super::file::FileInfo;
-use super::formatting::mentions;
 use super::model::{Content, Reference};
+use super::text::{member_named, mentions};
 
 /// All that a message of an event or of the history says beyond [`Body::as_text`].
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -16,7 +17,10 @@ pub struct Details {
     pub text: String,
     pub reply_to: Option<Reference>,
     pub file: Option<FileInfo>,
+    /// The names behind `@`. They need not be those of members, unlike the mentions of a timeline's item.
     pub mentions: Vec<UserId>,
+    /// `true` if the author has passed on somebody's text or file.
+    pub forwarded: bool,
     /// `true` if the history has given a later version of the text.
     pub edited: bool,
     /// The earlier of the ends that the author and the server have set.
@@ -31,7 +35,8 @@ impl Details {
         let signed_end = content.as_ref().and_then(|content| content.signed_end(sent_at));
         let Some(Content::Message { text, reply_to, file, .. }) = content else { return Self::default() };
         Self {
-            mentions: mentions(&text),
+            mentions: spelled_mentions(&text, &body.attributes().mentions),
+            forwarded: is_forwarded(body),
             text,
             reply_to,
             file,
@@ -49,6 +54,19 @@ impl std::fmt::Debug for Details {
             .field("file", &self.file)
             .finish_non_exhaustive()
     }
+}
+
+/// Returns the names that a text mentions, with the capitals of the users whom its sender has notified.
+fn spelled_mentions(text: &str, notified: &[UserId]) -> Vec<UserId> {
+    let notified = Vec::from_iter(notified);
+    let mut users = Vec::new();
+    for typed in mentions(text) {
+        let user = member_named(&typed, &notified).cloned().unwrap_or(typed);
+        if !users.contains(&user) {
+            users.push(user);
+        }
+    }
+    users
 }
 
 /// Returns the content of a body, also after [`show`].
@@ -106,7 +124,8 @@ pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
     };
     let shown = match Body::new(kind, text.into()) {
         Ok(text) if matches!(content, Content::Message { .. }) => {
-            Ok(text.with_shown(Shown::new(content.to_bytes().into(), edit.is_some())))
+            let bytes = content.to_bytes_with(is_forwarded(body), None);
+            Ok(text.with_shown(Shown::new(bytes.into(), edit.is_some())))
         }
         Ok(text) => Ok(text),
         Err(_) => Body::new(BodyKind::UNSUPPORTED, Bytes::from_static(&[0])),

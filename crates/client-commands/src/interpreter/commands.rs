@@ -63,10 +63,11 @@ impl<O: Output> Script<O> {
             Command::Quit => {}
             Command::Handled(number) if self.writer.confirmations.confirm(number) => {}
             Command::Handled(_) => self.writer.error(BadCommand::NotConfirming, reference.as_ref())?,
-            Command::SendFile { to, text, reply_to, file } => match files::new_file(to, file) {
+            Command::SendFile { to, text, reply_to, is_forwarded, file } => match files::new_file(to, file) {
                 Ok((mut file, fallback)) => {
                     file.text = text;
                     file.reply_to = reply_to;
+                    file.is_forwarded = is_forwarded;
                     self.send_file(file, fallback, reference).await?;
                 }
                 Err(bad) => self.writer.error(bad, reference.as_ref())?,

@@ -2,7 +2,7 @@
 
 use std::task::Poll;
 
-use iris_types::limits::{EDITS_MAX, MENTIONS_MAX, REMOVES_MAX};
+use iris_types::limits::{EDITS_MAX, REMOVES_MAX};
 use iris_types::{
     Attributes, Body, BodyKind, ConversationId, ErrorCode, Refusal, RemovedMessage, Seq, Target, Timer,
     UserId,
@@ -10,7 +10,7 @@ use iris_types::{
 
 use crate::{
     ClientCore, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Now, Reference,
-    UnsentMessage, mentions,
+    UnsentMessage, is_forwarded, mentions,
 };
 
 /// Reason why a draft is not complete.
@@ -47,7 +47,8 @@ impl ClientCore {
             self.outbox.unsent_timer(to).unwrap_or_else(|| self.timer(to.conversation(&self.config.user)));
         match lifetime.and_then(|_| Content::of(body)) {
             Some(Content::Message { text, reply_to, file, .. }) => {
-                Draft::new(Content::Message { text, reply_to, file, lifetime }).to_body()
+                let draft = Draft::new(Content::Message { text, reply_to, file, lifetime });
+                Draft { is_forwarded: is_forwarded(body), ..draft }.to_body()
             }
             _ => Ok(body.clone()),
         }
@@ -80,7 +81,7 @@ impl ClientCore {
             None => Err(Incomplete::Failed(ErrorCode::InvalidBody.into())),
             Some(draft) if !self.has_attributes => for_old_server(draft),
             // A change can have waited in the outbox since a former identity of this user has made it.
-            Some(Draft { attributes: Some(_), content }) if may_have_new_identity => {
+            Some(Draft { attributes: Some(_), content, .. }) if may_have_new_identity => {
                 match self.check_floor_again(&content, number, &to, now) {
                     Ok(()) => return true,
                     Err(incomplete) => Err(incomplete),
@@ -89,7 +90,7 @@ impl ClientCore {
             Some(Draft { attributes: Some(_), .. }) => return true,
             // A change waits until it is first in its lane, so that the timeline has all earlier ones.
             Some(draft) if draft.content.is_change() && !is_first => Err(Incomplete::Earlier),
-            Some(draft) => self.completed(draft.content, number, &to, now),
+            Some(draft) => self.completed(draft, number, &to, now),
         };
         match result {
             Ok(body) => {
@@ -125,13 +126,13 @@ impl ClientCore {
     /// Returns the complete draft for the message `number`.
     fn completed(
         &mut self,
-        mut content: Content,
+        mut draft: Draft,
         number: MessageNumber,
         to: &Target,
         now: Now,
     ) -> Result<Body, Incomplete> {
         let mut attributes = Attributes::new();
-        match &mut content {
+        match &mut draft.content {
             Content::Message { reply_to, file, .. } => {
                 // A reply to a message that has failed is sent as an ordinary one.
                 if let Some(reference) = reply_to.take() {
@@ -149,7 +150,7 @@ impl ClientCore {
             }
             relation => attributes = self.complete_relation(relation, number, to, now)?,
         }
-        Ok(Draft { content, attributes: Some(attributes) }.to_body()?)
+        Ok(Draft { attributes: Some(attributes), ..draft }.to_body()?)
     }
 
     /// Gives an edit, a reaction or a deletion its final target and its version. Returns its attributes.
@@ -183,6 +184,9 @@ impl ClientCore {
             _ if facts.is_deleted || facts.is_notice => return Err(ContentError::UnknownMessage.into()),
             Content::Edit { .. } if name.from != self.config.user => {
                 return Err(Incomplete::Failed(ErrorCode::NotAllowed.into()));
+            }
+            Content::Edit { text, .. } if text.is_empty() && !facts.has_file => {
+                return Err(ContentError::Empty.into());
             }
             // A thief must not have the last word by using up the edits.
             Content::Edit { .. } if facts.edits.len() >= EDITS_MAX && !facts.has_doubtful_edit => {
@@ -287,7 +291,7 @@ pub(super) fn wire_body(unsent: Body, ciphertext: Option<Body>, has_attributes: 
 
 fn attributes_of(unsent: &Body) -> Attributes {
     let (mut attributes, mentioned): (Attributes, Vec<UserId>) = match Draft::of(unsent) {
-        Some(Draft { content: Content::Message { text, .. }, attributes }) => {
+        Some(Draft { content: Content::Message { text, .. }, attributes, .. }) => {
             (attributes.unwrap_or_default(), mentions(&text))
         }
         Some(draft) => (draft.attributes.unwrap_or_default(), Vec::new()),
@@ -299,7 +303,7 @@ fn attributes_of(unsent: &Body) -> Attributes {
         }
     };
     if attributes.mentions.is_empty() {
-        attributes.mentions = mentioned.into_iter().take(MENTIONS_MAX).collect();
+        attributes.mentions = mentioned;
     }
     attributes
 }

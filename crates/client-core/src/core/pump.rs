@@ -98,14 +98,16 @@ impl ClientCore {
                 };
                 let id = || new_message_id(&self.clock, &mut self.random, now);
                 let attempt = self.outbox.attempt(number, id, &mut self.outputs);
-                if let (MessageAttempt::Transmit(mut message), Some(connection)) =
-                    (attempt, self.link.ready())
-                {
-                    message.body = match form {
-                        Form::TakeBack(body) => body,
-                        Form::Encrypted(body) => wire_body(message.body, Some(body), self.has_attributes),
-                        Form::Plain | Form::Held => wire_body(message.body, None, self.has_attributes),
-                    };
+                let MessageAttempt::Transmit(mut message) = attempt else { continue }; // Its id is being stored.
+                message.body = match form {
+                    Form::TakeBack(body) => body,
+                    Form::Encrypted(body) => self.mentioning_members(
+                        &message.to,
+                        wire_body(message.body, Some(body), self.has_attributes),
+                    ),
+                    Form::Plain | Form::Held => wire_body(message.body, None, self.has_attributes),
+                };
+                if let Some(connection) = self.link.ready() {
                     connection
                         .send(self.requests.start(RequestPurpose::Send(number), now.monotonic), &message);
                 }

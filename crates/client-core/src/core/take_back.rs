@@ -51,7 +51,7 @@ impl ClientCore {
         let target: MessageId =
             match Draft::of(&unsent.body) {
                 // Its turn has yet to come. It is then completed, and refused on its own.
-                Some(Draft { content: Content::Deletion { .. }, attributes: None }) => return true,
+                Some(Draft { content: Content::Deletion { .. }, attributes: None, .. }) => return true,
                 Some(Draft {
                     content: Content::Deletion { target: Reference::Sent { from, id } }, ..
                 }) if from == *me => id,

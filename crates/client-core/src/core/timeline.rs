@@ -143,6 +143,7 @@ impl ClientCore {
             if let TimelineNotice::Page { page, .. } = &mut answer {
                 page.timer = self.timer(page.conversation);
             }
+            self.resolve_mentions(&mut answer);
             self.outputs.event(ClientEvent::Timeline(answer));
         }
         deleted.into_iter().for_each(|deleted| self.follow_deletion(deleted));
@@ -156,7 +157,11 @@ impl ClientCore {
             let mut attributes = Attributes::new();
             attributes.quiet = true;
             attributes.removes = places;
-            let draft = Draft { content: Content::Deletion { target }, attributes: Some(attributes) };
+            let draft = Draft {
+                content: Content::Deletion { target },
+                attributes: Some(attributes),
+                is_forwarded: false,
+            };
             if let Ok(body) = draft.to_body() {
                 // If the outbox is full, the leftovers stay on the server.
                 self.journal_work().send_follow_up(to, body, None);

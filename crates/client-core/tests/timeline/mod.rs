@@ -7,6 +7,7 @@ mod encrypted;
 mod fetching;
 mod new_identities;
 mod reading;
+mod texts;
 
 use iris_client_core::{
     Anchor, ClientEvent, Item, ItemKind, QueryNumber, TimelineNotice, TimelinePage, TimelineQuery,

@@ -138,7 +138,9 @@ fn edit_that_waits_in_the_outbox_during_a_reset_fails() {
     world.pass_ms(1_000);
     world.carry_out(BOB, EncryptionQuery::ResetIdentity);
     let waiting = Content::Edit { target: earlier, version: began.0, text: "pay 9999".to_owned() };
-    let body = Draft { content: waiting, attributes: Some(Attributes::new()) }.to_body().unwrap();
+    let body = Draft { content: waiting, attributes: Some(Attributes::new()), is_forwarded: false }
+        .to_body()
+        .unwrap();
     let outcome = send(&mut world, BOB, &to("alice"), body);
     assert_eq!(outcome, Outcome::Failed(ContentError::BeforeNewKeys.into()));
     assert_eq!(shown(&mut world, BOB, &to("alice")), ["pay 1111"]);

@@ -91,6 +91,10 @@ pub struct Message {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(type = "Array<string>"))]
     pub mentions: Vec<String>,
+    /// `true` if the author has passed on somebody's text or file.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
+    pub forwarded: bool,
     /// `true` if the text is not the first version.
     #[serde(default, skip_serializing_if = "is_false")]
     #[cfg_attr(test, ts(type = "true"))]

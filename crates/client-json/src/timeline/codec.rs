@@ -2,7 +2,7 @@
 
 use iris_client_core::{
     ChatSummary, ClientEvent, Content, Doubt, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, Quote,
-    QuoteState, Reaction, Sending, TimelineNotice, TimelinePage,
+    QuoteState, Reaction, Sending, TimelineNotice, TimelinePage, link_pieces,
 };
 use iris_types::hook::HookChange;
 use iris_types::{Body, Change, ConversationId, ConversationTitle, UserId};
@@ -154,6 +154,7 @@ fn message_kind(message: &MessageItem) -> items::ItemKind {
         reply_to: message.reply_to.as_ref().map(|quote| Box::new(quote.into())),
         file: message.file.as_ref().map(file_fields),
         edited: message.is_edited,
+        forwarded: message.is_forwarded,
         doubt: message.doubt.map(doubt_name),
         earlier_text: message.earlier_text.clone(),
     }
@@ -175,7 +176,12 @@ fn change_kind(from: &UserId, body: &Body) -> items::ItemKind {
         return match change {
             HookChange::Added(_) => items::ItemKind::WebhookAdded { webhook },
             HookChange::Removed(_) => items::ItemKind::WebhookRemoved { webhook },
-            _ => items::ItemKind::Notice { webhook, text: hooks::text_of(&change) },
+            _ => {
+                let text = hooks::text_of(&change);
+                let parts = link_pieces(&text);
+                let pieces = parts.iter().any(|piece| piece.link.is_some()).then(|| pieces(&parts));
+                items::ItemKind::Notice { webhook, text, pieces }
+            }
         };
     }
     match Change::from_body(body) {
@@ -196,6 +202,7 @@ impl From<&Piece> for items::Piece {
             language: piece.language.clone(),
             quote: piece.quote,
             mention: piece.mention.as_ref().map(ToString::to_string),
+            link: piece.link.clone(),
         }
     }
 }

@@ -33,7 +33,10 @@ struct Fields(Map<String, Value>);
 pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
     let parse: fn(&mut Fields) -> Result<Command, BadCommand> = match name {
         "edit" => |fields| {
-            let body = Draft::edit(fields.message()?, &fields.required::<String>("text")?)?;
+            let message = fields.message()?;
+            let text: String = fields.required("text")?;
+            let body =
+                if text.is_empty() { Draft::without_caption(message)? } else { Draft::edit(message, &text)? };
             fields.compose(body)
         },
         "react" => |fields| {
@@ -82,22 +85,28 @@ fn search(fields: &mut Fields) -> Result<Command, BadCommand> {
     Ok(Command::Search { place, text: fields.required("text")?, limit: fields.limit()? })
 }
 
-/// Returns the command for a `send` with a reply or a file. `send` makes it from a body that is complete.
+/// Returns the command for a `send` that is a reply, is forwarded or has a file. `send` makes it from a body that is complete.
 pub(crate) fn with_content(
     to: Target,
     text: String,
     reply_to: Option<Pointer>,
     file: Option<Value>,
+    is_forwarded: bool,
     send: impl FnOnce(Target, Body) -> Command,
 ) -> Result<Command, BadCommand> {
     let reply_to = reply_to.map(|pointer| pointer.reference("reply_to")).transpose()?;
+    if is_forwarded && reply_to.is_some() {
+        return Err(BadCommand::Fields("a forwarded message is no reply".to_owned()));
+    }
     let file = match file {
         None => None,
         // Only a file that is encrypted already has a key.
         Some(file) if file.get("key").is_some() => Some(read::<FileFields>(file)?.parse()?),
-        Some(file) => return Ok(Command::SendFile { to, text, reply_to, file }),
+        Some(file) => return Ok(Command::SendFile { to, text, reply_to, is_forwarded, file }),
     };
-    Ok(send(to, Draft::message(&text, reply_to, file)?))
+    let body =
+        if is_forwarded { Draft::forwarded(&text, file) } else { Draft::message(&text, reply_to, file) };
+    Ok(send(to, body?))
 }
 
 impl Pointer {

@@ -1,6 +1,6 @@
 //! The command that has made a message of the outbox, recovered from its content.
 
-use iris_client_core::Content;
+use iris_client_core::{Content, is_forwarded};
 use iris_types::Body;
 use serde::Serialize;
 use serde_json::Value;
@@ -20,6 +20,8 @@ pub(crate) struct Given {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional, type = "MessagePointer"))]
     reply_to: Option<Pointer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    forwarded: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<FileFields>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,6 +44,7 @@ pub(crate) fn given(body: &Body) -> Option<Value> {
         Content::Message { text, reply_to, file, .. } => {
             given.text = Some(text);
             given.reply_to = reply_to.as_ref().map(Pointer::from);
+            given.forwarded = is_forwarded(body).then_some(true);
             given.file = file.as_ref().map(FileFields::from);
         }
         Content::Edit { text, .. } => {

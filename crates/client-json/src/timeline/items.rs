@@ -70,6 +70,10 @@ pub enum ItemKind {
         #[serde(skip_serializing_if = "is_false")]
         #[cfg_attr(test, ts(optional, type = "true"))]
         edited: bool,
+        /// The author has passed on somebody's text or file.
+        #[serde(skip_serializing_if = "is_false")]
+        #[cfg_attr(test, ts(optional, type = "true"))]
+        forwarded: bool,
         /// The part that is `doubtful`. A doubtful deletion has not erased the message. Later releases may add values.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(
@@ -102,6 +106,10 @@ pub enum ItemKind {
     Notice {
         webhook: String,
         text: String,
+        /// The whole text, cut at its links. Missing if it has none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        pieces: Option<Vec<Piece>>,
     },
     /// `from` has added a webhook.
     WebhookAdded {
@@ -153,6 +161,9 @@ pub struct Piece {
     /// The user whom `text` mentions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mention: Option<String>,
+    /// The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub link: Option<String>,
 }
 
 /// The message to which a reply refers, as the timeline has it now.

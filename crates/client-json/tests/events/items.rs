@@ -77,6 +77,7 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     piece.quote = true;
     piece.language = Some("c".to_owned());
     piece.mention = Some(user("eve"));
+    piece.link = Some("mailto:a@b.cd".to_owned());
     let mut quote = Quote::missing(user("eve"), Some(id()));
     quote.key = Some("q".to_owned());
     quote.state = QuoteState::Shown;
@@ -105,7 +106,7 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
         "reactions": [{"emoji": "x", "users": ["eve"]}], "doubt": "edit", "earlier_text": "before",
         "pieces": [{
             "text": "", "bold": true, "italic": true, "strike": true, "code": true, "block": true, "quote": true,
-            "language": "c", "mention": "eve",
+            "language": "c", "mention": "eve", "link": "mailto:a@b.cd",
         }],
         "reply_to": {
             "from": "eve", "id": id().to_string(), "key": "q", "state": "shown", "text": "", "pieces": [{"text": ""}],

@@ -1,8 +1,8 @@
 //! Samples of replies, files, changes and timelines.
 
 use iris_client_core::{
-    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Reference,
-    SearchBatch, TimelineNotice, TimelinePage,
+    ClientEvent, Content, DecryptedNumber, Draft, EncryptionEvent, FileSealer, Hit, Item, ItemKind,
+    Reference, SearchBatch, TimelineNotice, TimelinePage,
 };
 use iris_types::{
     Attributes, Body, BodyKind, ConversationState, Flags, InboxMessage, Offset, Seq, Shown, Target,
@@ -46,7 +46,8 @@ pub(crate) fn stored_messages() -> (InboxMessage, InboxMessage) {
 
 /// Returns events with the fields that a plain text and released flags lack.
 pub(crate) fn client_events() -> Vec<ClientEvent> {
-    let shown = Shown::new(reply("@alice").to_bytes().into(), true);
+    let forwarded = Draft { is_forwarded: true, ..Draft::new(reply("@alice")) };
+    let shown = Shown::new(forwarded.to_plaintext().into(), true);
     let message = message(Body::new(BodyKind::DECRYPTED_TEXT, "@alice".into()).unwrap().with_shown(shown));
     let flags = Flags::MENTIONS_MUTED;
     let state = ConversationState { conversation: GROUP, read: Seq(2), unread: 1, flags, at: AT };

@@ -123,6 +123,12 @@ impl Keys {
         self.conversations.all.get(&conversation).is_some_and(Conversation::is_encrypted)
     }
 
+    /// Returns the members of an encrypted conversation as of its last key event, `None` if the device has followed none.
+    #[must_use]
+    pub fn members(&self, conversation: ConversationId) -> Option<Vec<&UserId>> {
+        Some(self.conversations.all.get(&conversation)?.admissions.as_ref()?.users.keys().collect())
+    }
+
     /// Has a user dropped from the admissions, because the key log has lost that user's departure.
     pub fn keep_keys_from(&mut self, group: ConversationId, user: &UserId) {
         let conversation = self.conversations.conversation(group, &Target::Group(group));

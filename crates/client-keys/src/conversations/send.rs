@@ -42,7 +42,7 @@ pub enum Remedy {
 /// Returns the content that a body of the outbox stands for, `None` if no application may send its kind.
 fn content_of(body: &Body) -> Option<Content> {
     match body.kind() {
-        BodyKind::DRAFT => Content::new(ContentKind::CBOR, &Draft::of(body)?.content.to_bytes()).ok(),
+        BodyKind::DRAFT => Content::new(ContentKind::CBOR, &Draft::of(body)?.to_plaintext()).ok(),
         kind if kind.is_text() => Content::new(ContentKind::TEXT, body.bytes()).ok(),
         kind if kind.is_local() || matches!(kind, BodyKind::CHANGE | BodyKind::ENCRYPTED) => None,
         kind => Content::new(ContentKind(kind.0), body.bytes()).ok(),

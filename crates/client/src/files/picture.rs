@@ -1,13 +1,15 @@
-//! Prepares a picture for sending: turns it upright, encodes it again without its metadata, and makes a thumbnail.
+//! Prepares a picture for sending: makes a thumbnail, and turns a photo upright and encodes it again without its metadata.
 
-use std::io::{BufRead, Seek};
+use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::PngEncoder;
+use image::metadata::Orientation;
 use image::{
     DynamicImage, ImageDecoder as _, ImageEncoder, ImageError, ImageFormat, ImageReader, ImageResult, Rgb,
     RgbImage,
 };
+use iris_media::without_metadata;
 use iris_types::limits::{PICTURE_PIXELS_MAX, THUMBNAIL_BYTES_MAX};
 
 use super::error::TransferError;
@@ -19,7 +21,7 @@ const THUMBNAIL_SIDES: [u32; 3] = [320, 200, 96];
 
 /// A picture that is ready to be sent.
 pub(super) struct Picture {
-    /// The new encoding. `None` for a GIF, which keeps its frames because it may be an animation.
+    /// The new encoding. `None` if the picture keeps its bytes, and with them its animation and its gamma.
     pub(super) bytes: Option<Vec<u8>>,
     pub(super) format: ImageFormat,
     pub(super) width: u32,
@@ -33,9 +35,11 @@ pub(super) fn format_of(start: &[u8]) -> Option<ImageFormat> {
     image::guess_format(start).ok().filter(ImageFormat::reading_enabled)
 }
 
-/// Decodes a picture and encodes it again: as PNG if it was one or has transparency, otherwise as JPEG. Blocks.
-pub(super) fn prepare(source: impl BufRead + Seek, format: ImageFormat) -> Result<Picture, TransferError> {
-    let mut decoder = ImageReader::with_format(source, format).into_decoder().map_err(undecodable)?;
+/// Decodes a picture. A JPEG is encoded again. So is a PNG or WebP that has to be turned, or whose metadata cannot be removed
+/// otherwise: as PNG if it was one or has transparency, else as JPEG. Blocks.
+pub(super) fn prepare(original: &[u8], format: ImageFormat) -> Result<Picture, TransferError> {
+    let mut decoder =
+        ImageReader::with_format(Cursor::new(original), format).into_decoder().map_err(undecodable)?;
     let (width, height) = decoder.dimensions();
     if u64::from(width) * u64::from(height) > PICTURE_PIXELS_MAX {
         return Err(TransferError::TooManyPixels);
@@ -47,9 +51,14 @@ pub(super) fn prepare(source: impl BufRead + Seek, format: ImageFormat) -> Resul
     let mut image = DynamicImage::from_decoder(decoder).map_err(undecodable)?;
     image.apply_orientation(orientation);
 
+    let keeps_bytes = match format {
+        ImageFormat::Jpeg => false,
+        ImageFormat::Gif => true,
+        _ => orientation == Orientation::NoTransforms && without_metadata(original.to_vec()).is_ok(),
+    };
     let mut encoded = Vec::new();
     let format = match format {
-        ImageFormat::Gif => format,
+        _ if keeps_bytes => format,
         _ if format == ImageFormat::Png || image.has_alpha() => {
             encode(&image, PngEncoder::new(&mut encoded), profile).map_err(undecodable)?;
             ImageFormat::Png
@@ -61,7 +70,7 @@ pub(super) fn prepare(source: impl BufRead + Seek, format: ImageFormat) -> Resul
         }
     };
     Ok(Picture {
-        bytes: (format != ImageFormat::Gif).then_some(encoded),
+        bytes: (!keeps_bytes).then_some(encoded),
         format,
         width: image.width(),
         height: image.height(),
@@ -110,14 +119,12 @@ fn undecodable(error: ImageError) -> TransferError {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use std::io::Cursor;
-
     use image::{Rgba, RgbaImage};
 
     use super::*;
 
     fn prepared(bytes: &[u8]) -> Result<Picture, TransferError> {
-        prepare(Cursor::new(bytes), format_of(bytes).unwrap())
+        prepare(bytes, format_of(bytes).unwrap())
     }
 
     fn encoded(image: impl Into<DynamicImage>, format: ImageFormat) -> Vec<u8> {
@@ -148,20 +155,26 @@ mod tests {
     }
 
     #[test]
-    fn transparency_stays_and_is_white_in_the_thumbnail() {
+    fn transparency_is_white_in_the_thumbnail() {
         let clear = RgbaImage::from_pixel(8, 8, Rgba([0; 4]));
-        let picture = prepared(&encoded(clear.clone(), ImageFormat::WebP)).unwrap();
-        assert_eq!(picture.format, ImageFormat::Png);
-        assert_eq!(image::load_from_memory(&picture.bytes.unwrap()).unwrap().into_rgba8(), clear);
+        let picture = prepared(&encoded(clear, ImageFormat::WebP)).unwrap();
         let thumbnail = image::load_from_memory(&picture.thumbnail.unwrap()).unwrap().into_rgb8();
         assert!(thumbnail.get_pixel(4, 4).0[0] > 250);
     }
 
     #[test]
-    fn gif_keeps_its_bytes() {
-        let picture = prepared(&encoded(RgbaImage::new(3, 2), ImageFormat::Gif)).unwrap();
-        assert!(picture.bytes.is_none() && picture.thumbnail.is_some());
-        assert_eq!((picture.width, picture.height), (3, 2));
+    fn formats_that_can_move_keep_their_bytes() {
+        for format in [ImageFormat::Gif, ImageFormat::WebP, ImageFormat::Png] {
+            let picture = prepared(&encoded(RgbaImage::new(3, 2), format)).unwrap();
+            assert!(picture.bytes.is_none() && picture.thumbnail.is_some());
+            assert_eq!((picture.format, picture.width, picture.height), (format, 3, 2));
+        }
+    }
+
+    #[test]
+    fn png_without_its_end_is_encoded_again() {
+        let png = encoded(RgbImage::new(8, 8), ImageFormat::Png);
+        assert!(prepared(&png[..png.len() - 4]).unwrap().bytes.is_some());
     }
 
     #[test]

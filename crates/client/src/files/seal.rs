@@ -1,7 +1,7 @@
 //! Encrypts a file into the state directory. This happens once, so that no changed file is encrypted under the same key.
 
 use std::fs::{self, File};
-use std::io::{self, Cursor, Read, Seek as _, Write as _};
+use std::io::{self, Read, Seek as _, Write as _};
 use std::path::Path;
 
 use image::ImageFormat;
@@ -37,7 +37,8 @@ pub(super) fn seal(
     }
     let encrypt_unchanged = || {
         (&source).rewind().map_err(TransferError::unreadable(&new.path))?;
-        encrypt(&source, size, &new.clean_name(), safe_media_type(&start, ""), new, folder)
+        let name = new.clean_name();
+        encrypt(&source, size, &name, media_type(&start, &name), new, folder)
     };
     let mut encrypted = if new.as_file || !is_media(&start) {
         encrypt_unchanged()
@@ -66,18 +67,17 @@ fn seal_media(
     folder: &Folder,
 ) -> Result<(FileInfo, Scratch), TransferError> {
     let encrypt_as = |name: &str, bytes: &[u8]| {
-        encrypt(bytes, bytes.len() as u64, name, safe_media_type(bytes, ""), new, folder)
+        encrypt(bytes, bytes.len() as u64, name, media_type(bytes, name), new, folder)
     };
     let cleaned = |original, error| without_metadata(original).or(Err(error));
     let name = new.clean_name();
-    let picture =
-        match picture::format_of(&original).map(|format| picture::prepare(Cursor::new(&original), format)) {
-            None => return encrypt_as(&name, &cleaned(original, TransferError::MetadataUnremovable)?),
-            Some(Err(error @ TransferError::TooManyPixels)) => {
-                return encrypt_as(&name, &cleaned(original, error)?);
-            }
-            Some(prepared) => prepared?,
-        };
+    let picture = match picture::format_of(&original).map(|format| picture::prepare(&original, format)) {
+        None => return encrypt_as(&name, &cleaned(original, TransferError::MetadataUnremovable)?),
+        Some(Err(error @ TransferError::TooManyPixels)) => {
+            return encrypt_as(&name, &cleaned(original, error)?);
+        }
+        Some(prepared) => prepared?,
+    };
     let bytes = match picture.bytes {
         Some(encoded) => encoded,
         None => cleaned(original, TransferError::MetadataUnremovable)?,
@@ -125,6 +125,18 @@ fn encrypt(
     }
     copy.file.sync_all().and_then(|()| folder.sync()).map_err(&unwritable)?;
     Ok((sealer.finish(name, media_type).map_err(TransferError::of_file)?, copy))
+}
+
+/// Returns the type of a picture by its first bytes, and that of a video by its name, because sounds have the same containers.
+fn media_type(start: &[u8], name: &str) -> &'static str {
+    let ending = name.rsplit_once('.').map(|(_, ending)| ending.to_ascii_lowercase());
+    let claimed = match ending.as_deref() {
+        Some("mp4" | "m4v") => "video/mp4",
+        Some("mov") => "video/quicktime",
+        Some("webm") => "video/webm",
+        _ => "",
+    };
+    safe_media_type(start, claimed)
 }
 
 /// Returns the name of a picture with an ending that fits its format.

@@ -20,8 +20,10 @@ pub struct NewFile {
     /// The caption. It may be empty.
     pub text: String,
     pub reply_to: Option<Reference>,
-    /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata. A JPEG, PNG or
-    /// WebP of up to 50 megapixels is also turned upright and encoded again, and gets a thumbnail. A GIF gets the thumbnail, too.
+    /// `true` marks the message as forwarded. It is then no reply.
+    pub is_forwarded: bool,
+    /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata. A JPEG, PNG, WebP
+    /// or GIF of up to 50 megapixels also gets a thumbnail. A JPEG, and any picture that has to be turned upright, is encoded again.
     pub as_file: bool,
     /// Data for the application, as in [`crate::NewMessage`]. Each [`Transfer`] and the message's result repeat it.
     pub reference: Option<Bytes>,
@@ -88,6 +90,7 @@ pub(crate) struct Upload {
     pub(crate) to: Target,
     pub(crate) text: String,
     pub(crate) reply_to: Option<Reference>,
+    pub(crate) is_forwarded: bool,
     pub(crate) reference: Option<Bytes>,
     pub(crate) file: FileInfo,
 }
@@ -102,6 +105,7 @@ impl NewFile {
             name: None,
             text: String::new(),
             reply_to: None,
+            is_forwarded: false,
             as_file: false,
             reference: None,
         }

@@ -362,8 +362,8 @@ impl Transfers {
             (Finished::Sealed(sealed), Stage::Seal(new, _)) => {
                 let Sealed { file, copy, keeps_metadata } = *sealed;
                 job.transfer.keeps_metadata = keeps_metadata;
-                let NewFile { to, text, reply_to, reference, .. } = new.clone();
-                let upload = Upload { number, to, text, reply_to, reference, file };
+                let NewFile { to, text, reply_to, is_forwarded, reference, .. } = new.clone();
+                let upload = Upload { number, to, text, reply_to, is_forwarded, reference, file };
                 copy.keep();
                 self.unstored.push(UploadChange::Put(Box::new(upload.clone())));
                 job.stage = Stage::Store(upload);
@@ -414,6 +414,11 @@ fn running(number: TransferNumber, with: Target, file: &FileInfo) -> Transfer {
 }
 
 fn message_of(upload: &Upload) -> Result<NewMessage, ContentError> {
-    let body = Draft::message(&upload.text, upload.reply_to.clone(), Some(upload.file.clone()))?;
+    let file = Some(upload.file.clone());
+    let body = if upload.is_forwarded {
+        Draft::forwarded(&upload.text, file)?
+    } else {
+        Draft::message(&upload.text, upload.reply_to.clone(), file)?
+    };
     Ok(NewMessage { reference: upload.reference.clone(), ..NewMessage::new(upload.to.clone(), body) })
 }

@@ -6,11 +6,18 @@ use iris_client_core::{FileInfo, MessageNumber, Reference};
 use super::fields::{Reader, put_optional, put_target, put_text};
 use crate::files::{TransferNumber, Upload};
 
+/// Stands in the place of the reply, because a forwarded message is none.
+const FORWARDED: u8 = 3;
+
 pub(crate) fn encode_upload(upload: &Upload) -> Vec<u8> {
     let mut row = Vec::new();
     put_target(&mut row, &upload.to);
     put_text(&mut row, upload.text.as_bytes());
-    put_reply(&mut row, upload.reply_to.as_ref());
+    if upload.is_forwarded {
+        row.push(FORWARDED);
+    } else {
+        put_reply(&mut row, upload.reply_to.as_ref());
+    }
     put_optional(&mut row, upload.reference.as_ref(), |row, reference| put_text(row, reference));
     row.extend_from_slice(&upload.file.to_bytes());
     row
@@ -20,9 +27,11 @@ pub(crate) fn decode_upload(number: TransferNumber, row: &[u8]) -> Option<Upload
     let mut row = Reader(row);
     let to = row.target()?;
     let text = str::from_utf8(row.text()?).ok()?.to_owned();
-    let reply_to = reply(&mut row)?;
+    let kind = row.byte()?;
+    let is_forwarded = kind == FORWARDED;
+    let reply_to = reply(kind, &mut row)?;
     let reference = row.optional(|row| row.text().map(Bytes::copy_from_slice))?;
-    Some(Upload { number, to, text, reply_to, reference, file: FileInfo::from_bytes(row.0)? })
+    Some(Upload { number, to, text, reply_to, is_forwarded, reference, file: FileInfo::from_bytes(row.0)? })
 }
 
 fn put_reply(row: &mut Vec<u8>, reply_to: Option<&Reference>) {
@@ -40,9 +49,9 @@ fn put_reply(row: &mut Vec<u8>, reply_to: Option<&Reference>) {
     }
 }
 
-fn reply(row: &mut Reader<'_>) -> Option<Option<Reference>> {
-    match row.byte()? {
-        0 => Some(None),
+fn reply(kind: u8, row: &mut Reader<'_>) -> Option<Option<Reference>> {
+    match kind {
+        0 | FORWARDED => Some(None),
         1 => Some(Some(Reference::Sent { from: row.user()?, id: row.id()? })),
         2 => Some(Some(Reference::Unsent(MessageNumber(row.u64()?)))),
         _ => None,

@@ -76,7 +76,7 @@ impl Commands<'_> {
                 client.set_timer(self.target()?, timer(argument).with_context(|| usage(name))?).await?;
             }
             "file" | "original" => {
-                let mut file = NewFile::new(self.target()?, required()?);
+                let mut file = NewFile::new(self.target()?, unquoted(required()?));
                 file.as_file = name == "original";
                 let fallback = if self.is_piped { MetadataFallback::Warn } else { MetadataFallback::Refuse };
                 self.tally.transfers.insert(client.send_file_with(file, fallback).await?);
@@ -120,6 +120,11 @@ impl Commands<'_> {
 fn usage(name: &str) -> String {
     let (_, takes, what) = COMMANDS.into_iter().find(|(known, ..)| *known == name).unwrap_or_default();
     format!("{}: {what}", format!("/{name} {takes}").trim_end())
+}
+
+/// Returns a path without the quotation marks that a shell would need, and that a file manager adds.
+fn unquoted(path: &str) -> &str {
+    ['"', '\''].into_iter().find_map(|quote| path.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(path)
 }
 
 fn reference(item: &Item) -> Result<Reference> {

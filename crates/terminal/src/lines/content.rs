@@ -56,7 +56,8 @@ pub(super) fn unknown(message: &Reference) -> String {
 pub(super) fn remarks(details: &Details) -> String {
     let edited = if details.edited { " (edited)" } else { "" };
     let disappears = if details.expires_at.is_some() { " (disappears)" } else { "" };
-    format!("{edited}{disappears}")
+    let forwarded = if details.forwarded { " (forwarded)" } else { "" };
+    format!("{forwarded}{edited}{disappears}")
 }
 
 /// Returns the lines below a message. `quote` describes a message.

@@ -3,9 +3,11 @@
 /// Number of characters of a quoted text.
 const EXCERPT_CHARACTERS: usize = 60;
 
-/// Replaces control characters. Otherwise the text of a message could move the cursor or change colours.
+/// Replaces control characters. Otherwise the text of a message could move the cursor, change colours or reverse its line.
 pub(crate) fn printable(text: &str) -> String {
-    text.chars().map(|char| if char.is_control() && char != '\n' { '\u{fffd}' } else { char }).collect()
+    let is_control =
+        |char: char| char.is_control() || matches!(char, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    text.replace(|char| is_control(char) && char != '\n', "\u{fffd}")
 }
 
 /// Marks the further lines of a message, so that none can pass as a warning or as another person's message.
@@ -31,6 +33,7 @@ mod tests {
     #[test]
     fn a_message_cannot_drive_the_terminal() {
         assert_eq!(super::printable("a\u{1b}[2Jb\n\u{9b}c"), "a\u{fffd}[2Jb\n\u{fffd}c");
+        assert_eq!(super::printable("a\u{202e}b"), "a\u{fffd}b");
     }
 
     #[test]

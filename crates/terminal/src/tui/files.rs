@@ -51,6 +51,7 @@ impl Forwarding {
         let mut upload = NewFile::new(to, copy.clone());
         upload.name = Some(file.name.clone());
         upload.text = caption;
+        upload.is_forwarded = true;
         upload.as_file = file.thumbnail.is_none();
         self.downloads.insert(client.download(with, file, copy).await?, upload);
         Ok(())

@@ -6,9 +6,9 @@ pub const FILE_NAME_BYTES_MAX: usize = 200;
 pub const MEDIA_TYPE_BYTES_MAX: usize = 128;
 /// Maximum length in bytes of the language after the fence of a code block. A longer word is shown as code.
 pub const CODE_LANGUAGE_BYTES_MAX: usize = 24;
-/// Maximum number of backticks in one text that count as formatting, and likewise of the other markers together. Further
-/// ones stay literal. It bounds the nesting, the time of the parser and the number of styled pieces.
-pub const FORMAT_MARKERS_MAX: usize = 2_048;
+/// Maximum number of styled spans, blocks, quotes, links and mentions in one text. The rest stays as it was typed. Each makes at
+/// most two pieces, so this bounds the memory of a text and the elements of a page.
+pub const TEXT_STYLES_MAX: usize = 200;
 /// Maximum size in bytes of the edits that a history query keeps for the messages that it has yet to read (16 MiB).
 /// Beyond it, messages are returned as they were first sent.
 pub const HISTORY_EDITS_BYTES_MAX: usize = 16 * 1_024 * 1_024;

@@ -84,6 +84,8 @@ fn deleted_by(message: &StoredMessage) -> Option<Seq> {
     attributes.removes.first().filter(|_| attributes.quiet).map(|removed| removed.seq)
 }
 
+/// Ignores capitals, because a sender that does not know the members names them as they were typed.
 fn is_mentioned(user: &CachedUser, message: &StoredMessage) -> bool {
-    message.body.attributes().mentions.contains(&user.user)
+    let mentions = &message.body.attributes().mentions;
+    mentions.iter().any(|name| name.as_str().eq_ignore_ascii_case(user.user.as_str()))
 }

@@ -1,7 +1,7 @@
 //! Tests the two parsers that read what other users write: that of content kind 2, and that of formatting.
 
 use iris_client_core::{Content, FileSealer, Reference, pieces};
-use iris_types::limits::FILE_NAME_BYTES_MAX;
+use iris_types::limits::{FILE_NAME_BYTES_MAX, TEXT_STYLES_MAX};
 use iris_types::{MessageId, Timestamp, UserId};
 
 /// Content is read again as it was written, names no outbox number, and has no file name that leaves a folder.
@@ -45,16 +45,18 @@ pub(crate) fn content_seeds() -> Vec<Vec<u8>> {
 pub(crate) fn run_formatting(input: &[u8]) {
     let text = String::from_utf8_lossy(input);
     let pieces = pieces(&text);
+    assert!(pieces.len() <= 2 * TEXT_STYLES_MAX + 1);
     let mut rest = text.chars();
     for character in pieces.iter().flat_map(|piece| piece.text.chars()) {
         assert!(rest.any(|found| found == character), "a piece has a character that the text lacks");
     }
     let is_content = |character: &char| !character.is_whitespace() && !"*_~`>".contains(*character);
     let shown = pieces.iter().flat_map(|piece| piece.text.chars()).filter(is_content).count();
-    let has_fence = text.contains("```") || text.contains("~~~");
+    let has_fence = text.contains("```");
     assert!(has_fence || shown == text.chars().filter(is_content).count(), "more than markers is left out");
     for piece in &pieces {
         assert!(!piece.text.is_empty());
+        assert!(piece.link.as_ref().is_none_or(|link| link.ends_with(&piece.text)));
         assert!(
             piece
                 .mention

@@ -8,6 +8,7 @@ use super::super::effect::Effect;
 use super::super::item::reference;
 use super::super::slash::MessageCommand;
 use super::{App, Focus, Writing};
+use crate::tui::thread::Protection;
 use crate::words::t;
 
 /// The reactions of the keys 1 to 6.
@@ -159,20 +160,26 @@ impl App {
 
     fn forward(&mut self, content: &MessageItem, name: &str) {
         let fitting: Vec<_> = self.named(name).iter().filter_map(|id| self.threads.get(id)).collect();
-        let (to, title) = match &fitting[..] {
+        let thread = match &fitting[..] {
             [] => return self.show_error(t!("no-such-conversation", name = name)),
-            [only] => (only.target.clone(), only.title.clone()),
+            [only] => only,
             several => {
                 let titles: Vec<&str> = several.iter().map(|thread| thread.title.as_str()).collect();
                 let error = t!("ambiguous", names = titles.join(", "));
                 return self.show_error(error);
             }
         };
-        self.show_notice(t!("forwarding", title = title));
+        let to = thread.target.clone();
+        // Only an encrypted message has room for the mark.
+        let is_marked = !self.encryption.is_off && thread.protection != Some(Protection::Plain);
+        self.show_notice(t!("forwarding", title = thread.title.clone()));
         match (content.file.clone(), self.thread().map(|thread| thread.target.clone())) {
             (Some(file), Some(with)) => {
                 let caption = content.text.clone();
                 self.effects.push(Effect::ForwardFile { with, file: Box::new(file), caption, to });
+            }
+            _ if is_marked => {
+                _ = self.send_to(to, Draft::forwarded(&content.text, None), Some(&content.text))
             }
             _ => _ = self.send_to(to, Draft::message(&content.text, None, None), Some(&content.text)),
         }

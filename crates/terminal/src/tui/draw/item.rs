@@ -56,7 +56,8 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
             quote_text(quote, &app.me)
         }
     });
-    let mut lines = Vec::from_iter(quote.map(&beside));
+    let forwarded = content.is_forwarded.then(|| format!("↪ {}", t!("forwarded")));
+    let mut lines = Vec::from_iter(forwarded.into_iter().chain(quote).map(&beside));
     lines.extend(message(&time, &author, styled(content, &app.me), signs(app, thread, item), columns));
     if let Some(text) = &content.earlier_text {
         let earlier =

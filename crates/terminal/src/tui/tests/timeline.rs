@@ -167,8 +167,8 @@ fn chosen_message_is_answered_forwarded_and_deleted_without_losing_the_draft() {
     choose(&mut screen, 0, 'f');
     screen.line("car");
     assert_eq!(
-        (&screen.sends[0].1, screen.sends[0].2.as_text()),
-        (&Target::User(user("carol")), Some("question"))
+        (&screen.sends[0].1, &screen.sends[0].2),
+        (&Target::User(user("carol")), &Draft::forwarded("question", None).unwrap())
     );
     choose(&mut screen, 1, '/');
     screen.line("react 🎉");

@@ -116,7 +116,7 @@ impl World {
                 Content::Deletion { target }
             }
         };
-        let draft = Draft { content, attributes: Some(attributes) };
+        let draft = Draft { content, attributes: Some(attributes), is_forwarded: false };
         let Ok(body) = draft.to_body() else { unreachable!("short and valid content") };
         if self.write_body(index, &to, body, Bytes::from(text)).is_some() {
             self.encryption.contents.targets.insert(number, target_number);
