@@ -199,3 +199,67 @@ test('a tab that joins a leader with a slow handler gets the later messages', LI
   assert.deepEqual(await numbers(follower, 'message'), [3]);
   await Promise.all([mine.close(), theirs.close()]);
 });
+
+const hasTold = (page, count) => page.waitForFunction((least) => window.told.filter(({ name }) => name === 'message').length >= least, count);
+
+test('a tab takes over from a frozen leader, which follows when it wakes, and nothing is lost or doubled', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  const older = await tab(mine, 'yara', 'web');
+  const writer = await tab(theirs, 'zeno', 'web');
+  await send(writer, 'yara', 'before');
+  await hasTold(older, 1);
+  const newer = await tab(mine, 'yara', 'web');
+  const protocol = await mine.newCDPSession(older);
+  await protocol.send('Debugger.enable');
+  // A paused page runs nothing and keeps its lock, like a frozen one.
+  const paused = new Promise((resolve) => protocol.once('Debugger.paused', resolve));
+  await protocol.send('Runtime.evaluate', { expression: 'requestIdleCallback(() => { debugger; })' });
+  await paused;
+  await send(writer, 'yara', 'during');
+  assert.equal((await send(newer, 'zeno', 'answer')).seq, 3);
+  await protocol.send('Debugger.disable');
+  await older.waitForFunction(() => !window.iris.state.leads && window.iris.state.status === 'live');
+  assert.equal((await send(older, 'zeno', 'awake')).seq, 4);
+  await send(writer, 'yara', 'after');
+  await Promise.all([hasTold(older, 3), hasTold(newer, 2), hasTold(writer, 2)]);
+  assert.deepEqual(await Promise.all([older, newer, writer].map((page) => numbers(page, 'message'))), [[1, 2, 5], [2, 5], [3, 4]]);
+  await Promise.all([mine.close(), theirs.close()]);
+});
+
+/** Lets `dropConnections` close the page's databases, as WebKit does without its storage process. Runs in the page. */
+function keepConnections() {
+  const connections = [];
+  const { open } = IDBFactory.prototype;
+  IDBFactory.prototype.open = function (...given) {
+    const request = open.apply(this, given);
+    request.addEventListener('success', () => connections.push(request.result));
+    return request;
+  };
+  window.dropConnections = (isTold) => {
+    for (const connection of connections.splice(0)) {
+      connection.close();
+      if (isTold) connection.dispatchEvent(new Event('close'));
+    }
+  };
+}
+
+test('tabs go on after the browser has dropped their databases, and stop if those are deleted', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  await mine.addInitScript(keepConnections);
+  const pages = [await tab(mine, 'ada', 'web'), await tab(mine, 'ada', 'web')];
+  const writer = await tab(theirs, 'ben', 'web');
+  // Without the event, the leader learns of it from a write that fails.
+  for (const [round, isTold] of [true, false].entries()) {
+    await pages[0].evaluate((told) => window.dropConnections(told), isTold);
+    await pages[1].evaluate(() => window.dropConnections(true));
+    await send(writer, 'ada', 'question');
+    for (const page of pages) await hasTold(page, round + 1);
+    await send(pages[0], 'ben', 'answer');
+  }
+  for (const page of pages) assert.deepEqual(await numbers(page, 'message'), [1, 3]);
+  await pages[0].evaluate(() => void indexedDB.deleteDatabase('iris:ada:web'));
+  await send(writer, 'ada', 'too late');
+  await pages[0].waitForFunction(() => window.iris.state.reason?.code === 'database_failed');
+  assert.deepEqual(await pages[0].evaluate(() => indexedDB.databases()), []);
+  await Promise.all([mine.close(), theirs.close()]);
+});

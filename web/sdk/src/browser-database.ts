@@ -9,7 +9,7 @@ import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
 import { BrowserFileStore, FILE_STORES } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
-import { openEngine, readHeritage, type Heritage } from './layouts.js';
+import { openEngine, openUnchanged, readHeritage, type Heritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 import { abort, answer, completion } from './requests.js';
@@ -30,22 +30,29 @@ type EncryptedKeys = (readonly [string, StoredKey | null])[];
 
 export class BrowserDatabase implements Database {
   readonly files = new BrowserFileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
-  readonly #engine: IDBDatabase;
+  readonly #factory: IDBFactory;
+  #engine: IDBDatabase;
+  /** The result of opening the database again, from the loss of its connection until the next leader begins. */
+  #reopened: Promise<boolean> | undefined;
+  #isReopening = false;
+  #isClosed = false;
   /** `former` may have ids. */
   #hasFormer = true;
   #leadership: Leadership | undefined;
 
   private constructor(
+    factory: IDBFactory,
     engine: IDBDatabase,
     readonly heritage: Heritage,
   ) {
-    this.#engine = engine;
+    this.#factory = factory;
+    this.#engine = this.#watched(engine);
   }
 
   /** Opens the database of a device. Creates it, or converts one of an earlier release. */
   static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade = true): Promise<BrowserDatabase> {
     const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
-    return new BrowserDatabase(engine, await readHeritage(engine));
+    return new BrowserDatabase(factory, engine, await readHeritage(engine));
   }
 
   async endPlain(): Promise<void> {
@@ -110,6 +117,7 @@ export class BrowserDatabase implements Database {
       else leadership.storageKey = key.result;
     };
     await completion(transaction);
+    this.#reopened = undefined;
     this.#leadership = leadership;
     return leadership;
   }
@@ -214,8 +222,39 @@ export class BrowserDatabase implements Database {
     return unseen ?? [];
   }
 
+  /** WebKit drops all connections when the system ends its storage process. A database that was deleted is not made anew. */
+  reopen(): Promise<boolean> {
+    if (this.#isClosed || this.#isConnected()) return this.#reopened ?? Promise.resolve(false);
+    if (!this.#isReopening) this.#reopened = this.#openAgain();
+    return this.#reopened ?? Promise.resolve(false);
+  }
+
   close(): void {
+    this.#isClosed = true;
     this.#engine.close();
+  }
+
+  async #openAgain(): Promise<boolean> {
+    this.#isReopening = true;
+    const engine = await openUnchanged(this.#factory, this.#engine.name).catch(() => undefined);
+    this.#isReopening = false;
+    if (engine) this.#engine = this.#watched(engine);
+    if (this.#isClosed) engine?.close();
+    return engine !== undefined && !this.#isClosed;
+  }
+
+  #watched(engine: IDBDatabase): IDBDatabase {
+    engine.onclose = (): void => void this.reopen();
+    return engine;
+  }
+
+  #isConnected(): boolean {
+    try {
+      this.#engine.transaction('counters').abort();
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   #store(name: (typeof STORES)[number]): IDBObjectStore {

@@ -114,7 +114,7 @@ export class Iris {
     this.#storage = storage;
     const { locks } = storage;
     const send = options.fetch ?? ((url: string, request: RequestInit) => fetch(url, request));
-    const remote = new Remote(options.url, send);
+    const remote = new Remote(options.url, options.fetch);
     this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
     this.#tab = new Tab({
       ...options,
@@ -242,7 +242,10 @@ export class Iris {
     return this.#administrators([this.user, reported]);
   }
 
-  /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+  /**
+   * Replaces the text of an own message, at most 30 times. An empty text removes the caption of a file. Like the next three, it goes
+   * through the outbox and shows at once.
+   */
   async edit(place: With, message: MessagePointer, text: string): Promise<Sending> {
     return this.#sends.change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
   }

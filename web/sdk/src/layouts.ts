@@ -54,7 +54,7 @@ export async function openEngine(factory: IDBFactory, name: string, user: string
 }
 
 /** Asks for no layout, because that request alone would make the tabs of an earlier release close their database. */
-async function openUnchanged(factory: IDBFactory, name: string): Promise<IDBDatabase> {
+export async function openUnchanged(factory: IDBFactory, name: string): Promise<IDBDatabase> {
   const opening = factory.open(name);
   opening.onupgradeneeded = (): void => opening.transaction?.abort();
   const engine = await answer(opening).catch(() => undefined);

@@ -43,14 +43,14 @@ export async function seal(blob: Blob, name: string, put: PutPart): Promise<Seal
  *
  * @throws `file_damaged` otherwise.
  */
-export async function open(file: FileInfo, partOf: (part: number, parts: number) => Promise<Uint8Array>): Promise<Blob> {
+export async function open(file: FileInfo, partOf: (part: number) => Promise<Uint8Array>): Promise<Blob> {
   const opener = failingAs('file_damaged', () => new Opener(file.key));
   try {
     const parts = opener.parts();
     const plain: Blob[] = [];
     let type: string | undefined;
     for (let part = 0; part < parts; part += 1) {
-      const sealed = await partOf(part, parts);
+      const sealed = await partOf(part);
       const bytes = failingAs('file_damaged', () => opener.open(sealed)) as Uint8Array<ArrayBuffer>;
       type ??= safeMediaType(bytes, file.type);
       // A browser can move blobs to its disk.

@@ -1,10 +1,13 @@
 /** Files on the server, over HTTP. A request is repeated until it has a definite answer. */
 
 import { IrisError } from '../error.js';
-import { FILE_REQUEST_MS_MAX, FILE_REQUESTS_MAX, FILE_RETRY_MS_MAX, FILE_RETRY_MS_MIN } from '../limits.js';
+import { FILE_PROGRESS_MS_MIN, FILE_REQUESTS_MAX, FILE_RETRY_MS_MAX, FILE_RETRY_MS_MIN } from '../limits.js';
+import { type Fetch, type FileRequest, request } from './request.js';
 
-/** As much of `fetch` as is used: the browser's, or another for tests and for Node. */
-export type Fetch = (url: string, request: RequestInit) => Promise<Response>;
+export type { Fetch };
+
+/** The part that a request carries, if any, and the receiver of its progress. */
+type Load = Pick<FileRequest, 'body' | 'progress'>;
 
 /** One upload or download. */
 export interface Exchange {
@@ -19,34 +22,35 @@ export interface Exchange {
 
 export class Remote {
   readonly #base: string;
-  readonly #fetch: Fetch;
+  readonly #fetch: Fetch | undefined;
   #running = 0;
   readonly #queue: (() => void)[] = [];
 
   /** `url` is that of the WebSocket. The same server has the files. */
-  constructor(url: string, fetch: Fetch) {
+  constructor(url: string, fetch: Fetch | undefined) {
     this.#base = url;
     this.#fetch = fetch;
   }
 
   /** Returns the numbers of the parts that the server has. */
   async parts(exchange: Exchange): Promise<number[]> {
-    const bytes = await this.#request(exchange, '', { method: 'GET' });
+    const bytes = await this.#request(exchange, '', { body: undefined, progress: () => undefined });
     return (JSON.parse(new TextDecoder().decode(bytes)) as { parts: number[] }).parts;
   }
 
-  async put(exchange: Exchange, part: number, bytes: Uint8Array): Promise<void> {
-    await this.#request(exchange, `/${part}`, { method: 'PUT', body: bytes as Uint8Array<ArrayBuffer> });
+  /** `progress` is called now and then with the bytes of the part that have gone. */
+  async put(exchange: Exchange, part: number, bytes: Uint8Array, progress: Load['progress']): Promise<void> {
+    await this.#request(exchange, `/${part}`, { body: bytes as Uint8Array<ArrayBuffer>, progress: spaced(progress) });
   }
 
-  get(exchange: Exchange, part: number): Promise<Uint8Array> {
-    return this.#request(exchange, `/${part}`, { method: 'GET' });
+  get(exchange: Exchange, part: number, progress: Load['progress']): Promise<Uint8Array> {
+    return this.#request(exchange, `/${part}`, { body: undefined, progress: spaced(progress) });
   }
 
-  async #request(exchange: Exchange, path: string, request: RequestInit): Promise<Uint8Array> {
+  async #request(exchange: Exchange, path: string, load: Load): Promise<Uint8Array> {
     for (let pause = FILE_RETRY_MS_MIN; ; pause = Math.min(2 * pause, FILE_RETRY_MS_MAX)) {
       try {
-        return await unless(exchange.signal, () => this.#inTurn(() => this.#attempt(exchange, path, request)));
+        return await unless(exchange.signal, () => this.#inTurn(() => this.#attempt(exchange, path, load)));
       } catch (error) {
         if (exchange.signal.aborted) throw cancelled();
         if (error instanceof IrisError && !error.retryable) throw error;
@@ -57,23 +61,14 @@ export class Remote {
     }
   }
 
-  async #attempt(exchange: Exchange, path: string, request: RequestInit): Promise<Uint8Array> {
-    exchange.ticket ??= await unless(exchange.signal, () => exchange.askTicket());
-    const url = new URL(`/files/${exchange.id}${path}`, new URL(this.#base, globalThis.location?.href)).href.replace(/^ws/, 'http');
-    const attempt = new AbortController();
-    const timer = setTimeout(() => attempt.abort(), FILE_REQUEST_MS_MAX);
-    const headers = { Authorization: `Bearer ${exchange.ticket}` };
-    const exchangeBytes = async (): Promise<Uint8Array> => {
-      const response = await this.#fetch(url, { ...request, headers, signal: attempt.signal, credentials: 'omit', redirect: 'error' });
-      if (!response.ok) throw await refusalOf(response);
-      return new Uint8Array(await response.arrayBuffer());
-    };
-    try {
-      return await unless(exchange.signal, exchangeBytes);
-    } finally {
-      clearTimeout(timer);
-      attempt.abort();
-    }
+  async #attempt(exchange: Exchange, path: string, load: Load): Promise<Uint8Array> {
+    const { id, signal } = exchange;
+    exchange.ticket ??= await unless(signal, () => exchange.askTicket());
+    const { ticket } = exchange;
+    const url = new URL(`/files/${id}${path}`, new URL(this.#base, globalThis.location?.href)).href.replace(/^ws/, 'http');
+    const response = await unless(signal, () => request({ ...load, url, ticket, signal }, this.#fetch));
+    if (!response.ok) throw await refusalOf(response);
+    return new Uint8Array(await response.arrayBuffer());
   }
 
   /** Runs requests in the order of their arrival, so that a small file waits for single parts of a large one, not for all. */
@@ -88,6 +83,16 @@ export class Remote {
       else this.#running -= 1;
     }
   }
+}
+
+/** Returns a function that passes a report on if the one before, or the start, is long enough ago. */
+function spaced(progress: Load['progress']): Load['progress'] {
+  let last = performance.now();
+  return (bytes) => {
+    if (performance.now() < last + FILE_PROGRESS_MS_MIN) return;
+    last = performance.now();
+    progress(bytes);
+  };
 }
 
 async function refusalOf(response: Response): Promise<IrisError> {

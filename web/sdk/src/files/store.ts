@@ -17,7 +17,7 @@ export const FILE_STORES = ['parts', 'copies', 'uploads'] as const;
 /** A file whose message is not in the outbox yet. */
 export interface Upload extends Sealed {
   target: Target;
-  message: { text?: string; reply_to?: MessagePointer; ref?: unknown };
+  message: { text?: string; reply_to?: MessagePointer; forwarded?: boolean; ref?: unknown };
   /** Later uploads have greater numbers. */
   order: number;
   /** The key of its send, if it replaces one that has failed. */

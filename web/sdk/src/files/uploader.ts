@@ -2,7 +2,7 @@
 
 import { asIrisError, IrisError } from '../error.js';
 import type { Target } from '../events.js';
-import { UPLOAD_ROUNDS_MAX } from '../limits.js';
+import { FILE_PART_BYTES, UPLOAD_ROUNDS_MAX } from '../limits.js';
 import type { Transfer } from '../transfers.js';
 import type { Exchange, Remote } from './remote.js';
 import type { FileStore, Upload } from './store.js';
@@ -135,7 +135,7 @@ export class Uploader {
   /** Resolves when the server lists all parts. */
   async #sendParts(task: Task, signal: AbortSignal): Promise<void> {
     const { store, remote, askTicket } = this.#options;
-    const { file, parts } = task.upload;
+    const { file, parts, sealedSize } = task.upload;
     const exchange: Exchange = { id: file.id, signal, askTicket: () => askTicket(task.upload), waits: () => this.#update(task, { state: 'waiting' }) };
     for (let round = 0; round < UPLOAD_ROUNDS_MAX; round += 1) {
       // A ticket outlives an upload that the server drops. A new one begins the upload again in that case.
@@ -144,10 +144,12 @@ export class Uploader {
       const missing = Array.from({ length: parts }, (_, part) => part).filter((part) => !present.has(part));
       if (missing.length === 0) return;
       for (const [at, part] of missing.entries()) {
-        this.#update(task, { state: 'running', done: Math.floor((file.size * (parts - missing.length + at)) / parts) });
+        const before = (parts - missing.length + at) * FILE_PART_BYTES;
+        const progress = (bytes: number): void => this.#update(task, { state: 'running', done: Math.floor(file.size * Math.min(1, (before + bytes) / sealedSize)) });
+        progress(0);
         const bytes = await store.part(file.id, part);
         if (!bytes) throw new IrisError('file_damaged', 'the browser has lost a part of the file: cancel it, and send it again');
-        await remote.put(exchange, part, bytes);
+        await remote.put(exchange, part, bytes, progress);
       }
     }
     throw new IrisError('unavailable', 'the server does not keep the parts of the file: resume the upload later');
