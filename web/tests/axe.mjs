@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 export const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
-/** What axe finds, in both themes. */
+/** What axe finds, in both themes. If IRIS_SCREENSHOTS names a directory, it gets a picture of each. */
 export async function faults(page, name) {
   const found = [];
   for (const colorScheme of ['light', 'dark']) {
@@ -25,6 +25,7 @@ export async function faults(page, name) {
         nodes.map(({ html, any }) => `${html.slice(0, 120)} (${any[0]?.message})`),
       ]);
     }, colorScheme === 'light');
+    if (process.env.IRIS_SCREENSHOTS) await page.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/${name}, ${colorScheme}.png` });
     found.push(...violations.map(([id, nodes]) => `${name}, ${colorScheme}: ${id}: ${nodes.join(' | ')}`));
   }
   return found;

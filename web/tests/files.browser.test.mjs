@@ -220,7 +220,7 @@ test('a file that is too large says so and holds up no other', LIMIT, async (t) 
   await sender.setInputFiles(PICKER, paths);
   await sender.getByRole('textbox', { name: 'Caption' }).press('Enter');
   await saveButton(reader, 'small.bin').waitFor();
-  assert.match(await sender.innerText('.offered'), /large\.bin.*up to 100 MiB/s);
+  assert.match(await sender.innerText('.offered'), /large\.bin.*up to 104 MB/s);
 });
 
 test('a text passes an upload, which goes on after a reload, and another one is cancelled', LIMIT, async (t) => {

@@ -10,37 +10,36 @@ test('a stored name cannot reverse the text around it, and keeps its joiners', a
   assert.equal(harmless('a\u202Eb\u2028c\u2067 👩\u200D💻'), 'ab c 👩\u200D💻');
 });
 
-test('addresses end where people mean them to', async () => {
-  const { partsOf } = await model('links');
-  const cases = {
-    'see https://en.wikipedia.org/wiki/Rust_(programming_language)': 'https://en.wikipedia.org/wiki/Rust_(programming_language)',
-    '(see https://example.org/a)': 'https://example.org/a',
-    '(see https://example.org/a_(b).)': 'https://example.org/a_(b)',
-    'really https://example.org/?q=1?!': 'https://example.org/?q=1',
-    '<https://example.org/b>': 'https://example.org/b',
-    '"https://example.org/b", he said': 'https://example.org/b',
-    'https://example.org/a_(b)_c, and more': 'https://example.org/a_(b)_c',
-    '**https://example.org/bold**': 'https://example.org/bold',
-    '[https://example.org/list[0]]': 'https://example.org/list[0]',
-    'https://example.org/straße/東京。': 'https://example.org/straße/東京',
-    '（https://example.org/wide）': 'https://example.org/wide',
-    'HTTPS://EXAMPLE.ORG/': 'HTTPS://EXAMPLE.ORG/',
-    'https://example.org/a\u202Efdp.exe': 'https://example.org/a',
-    'https:// and http://': undefined,
-    'javascript:alert(1)': undefined,
-  };
-  for (const [text, address] of Object.entries(cases)) {
-    const parts = partsOf(text);
-    assert.equal(parts.map((part) => part.text).join(''), text, 'nothing is left out');
-    assert.equal(parts.find(({ isLink }) => isLink)?.text, address, text);
-  }
+test('a letter keeps the marks of any script, and no more', async () => {
+  const { drawable } = await model('hidden');
+  for (const text of ['Tiếng Việt', 'שָׁלוֹם', '👩‍👩‍👧‍👦']) assert.equal(drawable(text), text);
+  assert.equal(drawable(`a${'\u0301\u200d'.repeat(8_000)}b`).length, 32);
 });
 
-test('long runs of brackets cost no time', async () => {
-  const { partsOf } = await model('links');
-  const before = process.cpuUsage();
-  partsOf(`https://example.org/${')'.repeat(32_000)}`);
-  assert.ok(process.cpuUsage(before).user < 500_000);
+test('an excerpt marks each word and phrase of a search', async () => {
+  const { excerptOf } = await model('excerpt');
+  const marked = (text, typed) => excerptOf(text, typed).map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('');
+  assert.equal(marked('The password for the\nWiFi in Łódź', 'lodz "the wifi" pass from:bob'), 'The [pass]word for [the WiFi] in [Łódź]');
+  assert.equal(marked('I don’t know', "don't on"), 'I [don’t] know');
+  assert.equal(marked(`${'word '.repeat(20)}end`, 'end'), '…word word word word [end]');
+});
+
+test('zoom keeps its point, and never leaves the picture', async () => {
+  const { Zoom } = await model('zoom');
+  const zoom = new Zoom({ width: 2_000, height: 1_000 }, { width: 500, height: 500 });
+  assert.deepEqual(zoom.first, { scale: 0.25, x: 0, y: 125 });
+  const large = zoom.scaled(zoom.first, 4, { x: 100, y: 250 });
+  assert.deepEqual(large, { scale: 1, x: -300, y: -250 });
+  assert.deepEqual(zoom.moved(large, { x: 9_000, y: -9_000 }), { scale: 1, x: 0, y: -500 });
+  assert.deepEqual(zoom.scaled(large, 0.001, zoom.middle), zoom.whole);
+  assert.deepEqual(new Zoom({ width: 1_000, height: 9_000 }, { width: 500, height: 500 }).first, { scale: 0.5, x: 0, y: 0 });
+});
+
+test('a shared address comes once, whichever fields an app has put it in', async () => {
+  const { sharedOf } = await model('shared');
+  const form = new FormData();
+  for (const [name, value] of [['title', 'Prices '], ['text', 'See https://example.org/'], ['url', 'https://example.org/'], ['files', new File([], '')]]) form.append(name, value);
+  assert.deepEqual(sharedOf(form), { text: 'Prices\nSee https://example.org/', files: [] });
 });
 
 test('typed names find the person who is meant', async () => {

@@ -43,3 +43,22 @@ export function commentedGif() {
   const comment = Buffer.from([0x21, 0xfe, LOCATION.length, ...Buffer.from(LOCATION), 0]);
   return Buffer.concat([Buffer.from('GIF89a'), hex('01000100800000000000ffffff'), comment, hex('2c00000000010001000002024401003b')]);
 }
+
+/** Returns a WebM of a second, which a page records from a canvas. */
+export async function recordVideo(page) {
+  const record = async () => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 320, height: 180 });
+    const context = canvas.getContext('2d');
+    const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: 'video/webm;codecs=vp8' });
+    const recorded = new Promise((resolve) => recorder.addEventListener('dataavailable', resolve));
+    recorder.start();
+    for (let frame = 0; frame < 60; frame += 1) {
+      context.fillStyle = `hsl(${frame * 6} 70% 50%)`;
+      context.fillRect(0, 0, 320, 180);
+      await new Promise(requestAnimationFrame);
+    }
+    recorder.stop();
+    return [...new Uint8Array(await (await recorded).data.arrayBuffer())];
+  };
+  return Buffer.from(await page.evaluate(record));
+}

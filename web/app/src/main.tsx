@@ -28,6 +28,7 @@ import { Panels } from './ui/panels.js';
 import { ReturnFromProvider } from './ui/provider.js';
 import { Reauthentication } from './ui/reauthentication.js';
 import { Blocked, Failed, OtherVersion, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
+import { Share, takeShared } from './ui/share.js';
 import { Sidebar } from './ui/sidebar.js';
 import { followTheme } from './ui/theme.js';
 import { Voice } from './ui/voice.js';
@@ -76,6 +77,7 @@ function Page({ app }: { app: App }) {
       {open ? <Conversation app={app} chat={open} /> : <NoConversation app={app} />}
       <Panels app={app} />
       <Dialogs app={app} />
+      <Share app={app} />
       <Reauthentication />
       {hasNoStorage ? <StorageNotice app={app} /> : <ApprovalNotice app={app} />}
       {app.dialog.value === 'none' && <Voice />}
@@ -104,7 +106,9 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
     if (event.key === 'Escape' && !document.querySelector('dialog[open]')) app.closeTop();
     if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
-      document.querySelector<HTMLInputElement>('.search input')?.focus();
+      const field = document.querySelector<HTMLInputElement>('.search input');
+      field?.focus();
+      field?.select();
     }
   });
 }
@@ -124,6 +128,7 @@ async function main(): Promise<void> {
   leaveKeysToInputMethods();
   openSelectsByArrows();
   takeOpened();
+  takeShared();
   const container = document.getElementById('app');
   if (container) render(<Root />, container);
   // Another link opened in this tab signs in anew.

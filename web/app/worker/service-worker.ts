@@ -1,5 +1,6 @@
 /**
- * The service worker: shows what the server sends by Web Push, opens its chat at a click, and lets the page start without a connection.
+ * The service worker: shows what the server sends by Web Push, opens its chat at a click, lets the page start without a connection,
+ * and takes what other apps share.
  *
  * It cannot keep an old page alive, so a new version replaces it at once.
  */
@@ -8,11 +9,14 @@ import { NAMELESS, addressOf, renew, showInstead, shownAbout, subscribers, type 
 import { bestLanguage, loadLanguage, t } from '../src/model/words.js';
 import { cached, fillCache, serve } from './cache.js';
 import { idle, read } from './reading.js';
+import { handOver, receiveShared } from './sharing.js';
 
 declare const self: ServiceWorkerGlobalScope;
 
 /** Milliseconds in which a page has to say who is signed in, which a frozen one cannot, and in which the words have to load. */
 const ANSWER_MS_MAX = 300;
+/** Milliseconds in which the browser's storage has to answer. Safari ends a subscription whose pushes show nothing for 30 seconds. */
+const STORAGE_MS_MAX = 3_000;
 
 /** The content of a notification, as `docs/operate/notifications.md` describes it. */
 interface Content extends Subject {
@@ -25,6 +29,8 @@ interface Content extends Subject {
 
 self.addEventListener('install', (event) => event.waitUntil(fillCache().then(() => self.skipWaiting())));
 self.addEventListener('fetch', serve);
+self.addEventListener('fetch', receiveShared);
+self.addEventListener('message', (event) => event.waitUntil(handOver(event)));
 self.addEventListener('push', (event) => event.waitUntil(show(contentOf(event))));
 self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(renew(self.registration)));
 self.addEventListener('notificationclick', (event) => {
@@ -44,7 +50,8 @@ function contentOf(event: PushEvent): Content {
 /** Shows sender and text if the user wants that and the device can read them in time, and otherwise what the server has sent. */
 async function show(content: Content): Promise<void> {
   const { user, conversation } = content;
-  const subscriber = (await subscribers().catch(() => [])).find((one) => one.user === user);
+  const late = new Promise<Subscriber[]>((resolve) => setTimeout(resolve, STORAGE_MS_MAX, []));
+  const subscriber = (await Promise.race([subscribers(), late]).catch(() => [])).find((one) => one.user === user);
   const words = loadLanguage(bestLanguage(subscriber?.language ? [subscriber.language] : navigator.languages), async (path) => (await cached(path)) ?? fetch(path));
   await Promise.race([words, new Promise((resolve) => setTimeout(resolve, ANSWER_MS_MAX))]);
   const wantsText = subscriber?.detail === 'text' && conversation !== undefined;

@@ -31,6 +31,8 @@ export declare class BrowserDatabase implements Database {
     sendOf(key: string): Promise<KnownSend | undefined>;
     keepUnseen(event: NamedEvent): Promise<void>;
     takeUnseen(): Promise<NamedEvent[]>;
+    /** WebKit drops all connections when the system ends its storage process. A database that was deleted is not made anew. */
+    reopen(): Promise<boolean>;
     close(): void;
 }
 /** Returns the name of a device's database. */

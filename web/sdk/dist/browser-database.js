@@ -7,7 +7,7 @@
 import { IrisError } from './error.js';
 import { BrowserFileStore, FILE_STORES } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
-import { openEngine, readHeritage } from './layouts.js';
+import { openEngine, openUnchanged, readHeritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import { abort, answer, completion } from './requests.js';
 import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
@@ -15,18 +15,24 @@ import { scan } from './table.js';
 export class BrowserDatabase {
     heritage;
     files = new BrowserFileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
+    #factory;
     #engine;
+    /** The result of opening the database again, from the loss of its connection until the next leader begins. */
+    #reopened;
+    #isReopening = false;
+    #isClosed = false;
     /** `former` may have ids. */
     #hasFormer = true;
     #leadership;
-    constructor(engine, heritage) {
+    constructor(factory, engine, heritage) {
         this.heritage = heritage;
-        this.#engine = engine;
+        this.#factory = factory;
+        this.#engine = this.#watched(engine);
     }
     /** Opens the database of a device. Creates it, or converts one of an earlier release. */
     static async open(factory, user, device, locks, mayUpgrade = true) {
         const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
-        return new BrowserDatabase(engine, await readHeritage(engine));
+        return new BrowserDatabase(factory, engine, await readHeritage(engine));
     }
     async endPlain() {
         if (!this.heritage.isPlain)
@@ -91,6 +97,7 @@ export class BrowserDatabase {
                 leadership.storageKey = key.result;
         };
         await completion(transaction);
+        this.#reopened = undefined;
         this.#leadership = leadership;
         return leadership;
     }
@@ -190,8 +197,40 @@ export class BrowserDatabase {
             await this.#write((transaction) => transaction.objectStore('counters').delete('unseen'));
         return unseen ?? [];
     }
+    /** WebKit drops all connections when the system ends its storage process. A database that was deleted is not made anew. */
+    reopen() {
+        if (this.#isClosed || this.#isConnected())
+            return this.#reopened ?? Promise.resolve(false);
+        if (!this.#isReopening)
+            this.#reopened = this.#openAgain();
+        return this.#reopened ?? Promise.resolve(false);
+    }
     close() {
+        this.#isClosed = true;
         this.#engine.close();
+    }
+    async #openAgain() {
+        this.#isReopening = true;
+        const engine = await openUnchanged(this.#factory, this.#engine.name).catch(() => undefined);
+        this.#isReopening = false;
+        if (engine)
+            this.#engine = this.#watched(engine);
+        if (this.#isClosed)
+            engine?.close();
+        return engine !== undefined && !this.#isClosed;
+    }
+    #watched(engine) {
+        engine.onclose = () => void this.reopen();
+        return engine;
+    }
+    #isConnected() {
+        try {
+            this.#engine.transaction('counters').abort();
+            return true;
+        }
+        catch {
+            return false;
+        }
     }
     #store(name) {
         return this.#transaction([name], 'readonly').objectStore(name);

@@ -11,6 +11,7 @@ export interface CommandFields {
         id?: string | undefined;
         durability?: Durability | undefined;
         reply_to?: Pointer | undefined;
+        forwarded?: boolean | undefined;
         file?: FileInfo | undefined;
     };
     history: {

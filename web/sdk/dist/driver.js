@@ -17,6 +17,7 @@ export class Driver {
     #isTurning = false;
     #turnAgain = false;
     #isStopped = false;
+    #isFreed = false;
     #isRefused = false;
     #nudgedAt = Number.NEGATIVE_INFINITY;
     #entropyAt = now().monotonic;
@@ -78,13 +79,15 @@ export class Driver {
     }
     /** Closes the connection, and stores what is not stored yet. */
     async stop() {
-        if (this.#isStopped)
+        if (this.#isFreed)
             return;
+        const hasFailed = this.#isStopped;
         this.#isStopped = true;
+        this.#isFreed = true;
         this.#disconnect();
         this.#ticker.end();
         // Operations must not be stored if earlier ones were not: a sender key could be missing behind its cursor.
-        const isStored = (await this.#storing) ?? true;
+        const isStored = (await this.#storing) ?? !hasFailed;
         // A failure loses no more than a crash does, and must not keep this tab from giving up the lead.
         if (isStored && this.#unstored.length > 0)
             await this.#options.database.apply(this.#unstored).catch(console.error);

@@ -35,7 +35,7 @@ export interface FileInfo {
     id: string;
     /** Without paths, control characters and direction characters. */
     name: string;
-    /** Media type. A download has it only if it is audio, or if the bytes are JPEG, PNG, WebP or GIF. */
+    /** Media type. A download has it only if it is audio or video, or if the bytes are JPEG, PNG, WebP or GIF. */
     type: string;
     /** Bytes before encryption. */
     size: number;
@@ -64,6 +64,8 @@ export interface Message extends Content, OldEntry {
     file?: FileInfo;
     /** Users whom the text mentions. */
     mentions?: Array<string>;
+    /** `true` if the author has passed on somebody's text or file. */
+    forwarded?: true;
     /** `true` if the text is not the first version. */
     edited?: true;
     /** Time at which the message disappears. */

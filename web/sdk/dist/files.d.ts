@@ -26,7 +26,7 @@ export declare class Files {
     resume(id: string): Promise<void>;
     /**
      * Returns the file of a message, from the local copy or the server, after checking its hash. Waits while there is no connection.
-     * Its type is `application/octet-stream`, unless it is audio or its bytes are JPEG, PNG, WebP or GIF.
+     * Its type is `application/octet-stream`, unless it is audio or video, or its bytes are JPEG, PNG, WebP or GIF.
      *
      * @throws `file_damaged`, `file_gone` or `cancelled`.
      */

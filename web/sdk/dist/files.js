@@ -5,7 +5,7 @@ import { asPicture, open, read, seal } from './files/cipher.js';
 import { removeMetadata } from './files/metadata.js';
 import { cancelled } from './files/remote.js';
 import { transferOf } from './files/uploader.js';
-import { THUMBNAIL_BYTES_MAX } from './limits.js';
+import { FILE_PART_BYTES, THUMBNAIL_BYTES_MAX } from './limits.js';
 import { checkSend } from './machine.js';
 import { pointerOf } from './pointer.js';
 import { wellFormed } from './text.js';
@@ -62,7 +62,7 @@ export class Files {
     }
     /**
      * Returns the file of a message, from the local copy or the server, after checking its hash. Waits while there is no connection.
-     * Its type is `application/octet-stream`, unless it is audio or its bytes are JPEG, PNG, WebP or GIF.
+     * Its type is `application/octet-stream`, unless it is audio or video, or its bytes are JPEG, PNG, WebP or GIF.
      *
      * @throws `file_damaged`, `file_gone` or `cancelled`.
      */
@@ -79,9 +79,10 @@ export class Files {
             signal.addEventListener('abort', abort);
         const exchange = { id, signal: controller.signal, askTicket: () => this.#call('ticket', { place, id }), waits: () => undefined };
         try {
-            return await open(file, async (part, parts) => {
-                const bytes = await this.#part(exchange, part);
-                options.onProgress?.(Math.floor((size * (part + 1)) / parts), size);
+            return await open(file, async (part) => {
+                const progress = (bytes) => options.onProgress?.(Math.min(size, part * FILE_PART_BYTES + bytes), size);
+                const bytes = await this.#part(exchange, part, progress);
+                progress(bytes.length);
                 return bytes;
             });
         }
@@ -100,21 +101,21 @@ export class Files {
     thumbnail({ thumbnail }) {
         return thumbnail === undefined ? undefined : asPicture(bytesOf(thumbnail));
     }
-    async #part(exchange, part) {
+    async #part(exchange, part, progress) {
         if (exchange.signal.aborted)
             throw cancelled();
         const copy = await this.#store.part(exchange.id, part);
         if (copy)
             return copy;
-        const bytes = await this.#remote.get(exchange, part);
+        const bytes = await this.#remote.get(exchange, part, progress);
         // Without space for a copy the download works all the same.
         await this.#store.putPart(exchange.id, part, bytes, 'relaxed').catch(() => undefined);
         return bytes;
     }
     async #storeUpload(given, signal) {
-        const { blob, text, reply_to, ref } = given;
+        const { blob, text, reply_to, forwarded, ref } = given;
         const target = 'to' in given ? { to: given.to } : { group: given.group };
-        const message = { ...(text && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }), ref };
+        const message = { ...(text && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }), ...(forwarded && { forwarded }), ref };
         const details = await detailsOf(given);
         const order = await this.#store.nextOrder();
         let id;

@@ -2,6 +2,7 @@
 import { type DriverOptions } from './driver.js';
 import type { SendWaits } from './encryption-events.js';
 import type { EncryptionOptions } from './encryption.js';
+import { IrisError } from './error.js';
 import type { With } from './events.js';
 import type { Remote } from './files/remote.js';
 import type { SearchBatch } from './items.js';
@@ -36,6 +37,8 @@ export interface HostOptions {
     told: Told;
     /** Sends an event to every tab. Resolves when this tab's application has processed it. `offset`: of an inbox entry. */
     tell: (event: NamedEvent, offset: number | undefined) => Promise<void>;
+    /** Resolves with `true` if the tab goes on with a new host after a failure of the database. */
+    recover: (error: IrisError) => Promise<boolean>;
 }
 /** Calls of the tabs. They can be repeated, which happens after a change of the leader. */
 export interface Calls {

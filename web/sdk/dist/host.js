@@ -38,7 +38,7 @@ export class Host {
             turned: () => this.#turned(),
             connectFailed: (error) => this.#change({ reason: error.plain() }),
             refused: (error) => this.#stopped(error),
-            databaseFailed: (error) => this.#stopped(error),
+            databaseFailed: (error) => void options.recover(error).then((goesOn) => goesOn || this.#stopped(error)),
         });
         const keyOf = ({ key, file }) => key ?? `file:${file.id}`;
         this.#uploader = new Uploader({
@@ -194,12 +194,12 @@ export class Host {
     /** Makes a message an upload again, because the server may have dropped its file. Returns false without a whole copy of a file. */
     async #uploadAgain(key, given) {
         const { files } = this.#options.database;
-        const { file, text, reply_to, ref } = given;
+        const { file, text, reply_to, forwarded, ref } = given;
         const sealed = file && (await files.whole(file, countParts(file)));
         if (!sealed)
             return false;
         const target = 'to' in given ? { to: given.to } : { group: given.group };
-        const message = { ...(text && { text }), ...(reply_to && { reply_to }), ref };
+        const message = { ...(text && { text }), ...(reply_to && { reply_to }), ...(forwarded && { forwarded }), ref };
         await files.putUpload({ ...sealed, target, message, key, order: await files.nextOrder() });
         await this.#uploader.load();
         return true;

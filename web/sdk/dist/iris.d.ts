@@ -90,7 +90,10 @@ export declare class Iris {
      * so show it before you send `reportText` to each. In a browser, only pages of the server's own origin get an answer.
      */
     reportRecipients(reported: string): Promise<string[]>;
-    /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+    /**
+     * Replaces the text of an own message, at most 30 times. An empty text removes the caption of a file. Like the next three, it goes
+     * through the outbox and shows at once.
+     */
     edit(place: With, message: MessagePointer, text: string): Promise<Sending>;
     /** Sets all of this user's reactions to a message: at most 8, or none. */
     react(place: With, message: MessagePointer, emoji: readonly string[]): Promise<Sending>;

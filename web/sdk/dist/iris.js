@@ -77,7 +77,7 @@ export class Iris {
         this.#storage = storage;
         const { locks } = storage;
         const send = options.fetch ?? ((url, request) => fetch(url, request));
-        const remote = new Remote(options.url, send);
+        const remote = new Remote(options.url, options.fetch);
         this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
         this.#tab = new Tab({
             ...options,
@@ -194,7 +194,10 @@ export class Iris {
     async reportRecipients(reported) {
         return this.#administrators([this.user, reported]);
     }
-    /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+    /**
+     * Replaces the text of an own message, at most 30 times. An empty text removes the caption of a file. Like the next three, it goes
+     * through the outbox and shows at once.
+     */
     async edit(place, message, text) {
         return this.#sends.change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
     }

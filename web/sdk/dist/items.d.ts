@@ -24,6 +24,8 @@ export interface MessageItem extends ItemHead {
     reply_to?: Quote;
     file?: FileInfo;
     edited?: true;
+    /** The author has passed on somebody's text or file. */
+    forwarded?: true;
     /** The part that is `doubtful`. A doubtful deletion has not erased the message. Later releases may add values. */
     doubt?: 'message' | 'edit' | 'deletion' | 'reaction' | (string & {});
     /** With a doubtful edit: the last version of the text that is beyond doubt. */
@@ -56,6 +58,8 @@ export type Item = MessageItem | (ItemHead & {
     type: 'notice';
     webhook: string;
     text: string;
+    /** The whole text, cut at its links. Missing if it has none. */
+    pieces?: Array<Piece>;
 })
 /** `from` has added a webhook. */
  | (ItemHead & {
@@ -114,6 +118,8 @@ export interface Piece {
     quote?: true;
     /** The user whom `text` mentions. */
     mention?: string;
+    /** The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`. */
+    link?: string;
 }
 /** The message to which a reply refers, as the timeline has it now. */
 export interface Quote {

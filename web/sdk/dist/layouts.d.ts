@@ -22,4 +22,6 @@ export interface Heritage {
  * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
  */
 export declare function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined, mayUpgrade: boolean): Promise<IDBDatabase>;
+/** Asks for no layout, because that request alone would make the tabs of an earlier release close their database. */
+export declare function openUnchanged(factory: IDBFactory, name: string): Promise<IDBDatabase>;
 export declare function readHeritage(engine: IDBDatabase): Promise<Heritage>;

@@ -45,7 +45,7 @@ export async function openEngine(factory, name, user, locks, mayUpgrade) {
     return engine;
 }
 /** Asks for no layout, because that request alone would make the tabs of an earlier release close their database. */
-async function openUnchanged(factory, name) {
+export async function openUnchanged(factory, name) {
     const opening = factory.open(name);
     opening.onupgradeneeded = () => opening.transaction?.abort();
     const engine = await answer(opening).catch(() => undefined);

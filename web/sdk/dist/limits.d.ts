@@ -33,6 +33,9 @@ export declare const TOLD_OUTCOMES_MAX = 4096;
 export declare const ITERATOR_EVENTS_MAX = 4096;
 /** Calls of one tab that wait for their answers. */
 export declare const CALLS_MAX = 1024;
+/** Milliseconds between two questions of a visible tab to the leader, and the unanswered ones after which it takes over. */
+export declare const LEADER_CHECK_MS = 1000;
+export declare const LEADER_CHECKS_MAX = 3;
 /** Rows that the conversion of an earlier layout, or another pass over all messages, has in memory at once. */
 export declare const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
@@ -41,14 +44,20 @@ export declare const OLD_TAB_MS_MAX = 10000;
 export declare const WINDOW_ITEMS = 120;
 /** Bytes of a thumbnail, as the content of messages allows. */
 export declare const THUMBNAIL_BYTES_MAX: number;
+/** Bytes of each encrypted part of a file but the last, as the content of messages says. */
+export declare const FILE_PART_BYTES: number;
 /** Uploads that have not ended. */
 export declare const UPLOADS_MAX = 32;
 /** Times that an upload asks for the stored parts: at its start, at its end, and once more if the server has dropped it meanwhile. */
 export declare const UPLOAD_ROUNDS_MAX = 3;
 /** Requests for tickets and parts that a tab's uploads, and its downloads, have under way. The server allows a user 4. */
 export declare const FILE_REQUESTS_MAX = 2;
-/** Milliseconds for one part of 1 MiB, which is enough at 70 kbit/s. */
-export declare const FILE_REQUEST_MS_MAX = 120000;
+/** Milliseconds without progress after which such a request is repeated. */
+export declare const FILE_STALL_MS_MAX = 60000;
+/** Bytes a second at which the network may take what an upload has handed to it. Two requests on a line of 64 kbit/s have more. */
+export declare const FILE_BYTES_PER_SECOND_MIN = 3000;
+/** Milliseconds between two reports of a transfer's progress within a part. */
+export declare const FILE_PROGRESS_MS_MIN = 250;
 /** Milliseconds before the first repetition of such a request. They double, up to the second value. */
 export declare const FILE_RETRY_MS_MIN = 500;
 export declare const FILE_RETRY_MS_MAX = 15000;

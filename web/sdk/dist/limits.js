@@ -33,6 +33,9 @@ export const TOLD_OUTCOMES_MAX = 4_096;
 export const ITERATOR_EVENTS_MAX = 4_096;
 /** Calls of one tab that wait for their answers. */
 export const CALLS_MAX = 1_024;
+/** Milliseconds between two questions of a visible tab to the leader, and the unanswered ones after which it takes over. */
+export const LEADER_CHECK_MS = 1_000;
+export const LEADER_CHECKS_MAX = 3;
 /** Rows that the conversion of an earlier layout, or another pass over all messages, has in memory at once. */
 export const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
@@ -41,14 +44,20 @@ export const OLD_TAB_MS_MAX = 10_000;
 export const WINDOW_ITEMS = 120;
 /** Bytes of a thumbnail, as the content of messages allows. */
 export const THUMBNAIL_BYTES_MAX = 16 * 1024;
+/** Bytes of each encrypted part of a file but the last, as the content of messages says. */
+export const FILE_PART_BYTES = 1024 * 1024;
 /** Uploads that have not ended. */
 export const UPLOADS_MAX = 32;
 /** Times that an upload asks for the stored parts: at its start, at its end, and once more if the server has dropped it meanwhile. */
 export const UPLOAD_ROUNDS_MAX = 3;
 /** Requests for tickets and parts that a tab's uploads, and its downloads, have under way. The server allows a user 4. */
 export const FILE_REQUESTS_MAX = 2;
-/** Milliseconds for one part of 1 MiB, which is enough at 70 kbit/s. */
-export const FILE_REQUEST_MS_MAX = 120_000;
+/** Milliseconds without progress after which such a request is repeated. */
+export const FILE_STALL_MS_MAX = 60_000;
+/** Bytes a second at which the network may take what an upload has handed to it. Two requests on a line of 64 kbit/s have more. */
+export const FILE_BYTES_PER_SECOND_MIN = 3_000;
+/** Milliseconds between two reports of a transfer's progress within a part. */
+export const FILE_PROGRESS_MS_MIN = 250;
 /** Milliseconds before the first repetition of such a request. They double, up to the second value. */
 export const FILE_RETRY_MS_MIN = 500;
 export const FILE_RETRY_MS_MAX = 15_000;

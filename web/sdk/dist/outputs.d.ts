@@ -229,6 +229,7 @@ export interface Given {
     command?: 'edit' | 'react' | 'delete' | 'timer';
     text?: string;
     reply_to?: MessagePointer;
+    forwarded?: boolean;
     file?: FileInfo;
     message?: MessagePointer;
     emoji?: Array<string>;

@@ -53,5 +53,7 @@ export interface Database {
     keepUnseen(event: NamedEvent): Promise<void>;
     /** Removes the events of {@link keepUnseen}, and returns them. */
     takeUnseen(): Promise<NamedEvent[]>;
+    /** Opens the database again if the browser has dropped the connection to it. Resolves with `false` if that is not the case, or fails. */
+    reopen?(): Promise<boolean>;
     close(): void;
 }

@@ -5,12 +5,12 @@
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  *
  * A client in the background waits for the lock like a tab. While it leads it tells the others nothing, and it gives way to any
- * tab that waits.
+ * tab that waits. A leader also resigns when its lock is taken away, and to begin again after the browser has dropped its database.
  */
 import { type Calls, type HostOptions } from './host.js';
 import type { Load } from './later-events.js';
 import { type NamedEvent, type State } from './types.js';
-export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
+export interface TabOptions extends Omit<HostOptions, 'told' | 'tell' | 'recover'> {
     /** The browser's locks. Without them this is the only tab. */
     locks: LockManager | undefined;
     channel: BroadcastChannel | undefined;

@@ -5,28 +5,33 @@
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  *
  * A client in the background waits for the lock like a tab. While it leads it tells the others nothing, and it gives way to any
- * tab that waits.
+ * tab that waits. A leader also resigns when its lock is taken away, and to begin again after the browser has dropped its database.
  */
 import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './entries.js';
 import { Host, rememberOutcome } from './host.js';
+import { LeadLock } from './lead-lock.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
 import { plain } from './stores.js';
 import { isOutcome } from './types.js';
+const CONNECTING = { status: 'connecting', reason: null, leads: false, encryption: null };
 const NO_LOAD = { level: 0, busy: false };
 export class Tab {
     #options;
+    #lock;
+    /** Changes when this tab resigns, so that the others repeat their calls if it leads again. */
     #id = crypto.randomUUID();
     #told = { offset: undefined, outcomes: new Set() };
     #calls = new Map();
     #leaving = new AbortController();
     #lastCall = 0;
-    /** Another tab has joined while this client in the background has the lock. */
-    #isWanted = false;
+    #isResigning = false;
+    /** The end of the last attempt to go on after a failure of the database. */
+    #recovered = Promise.resolve();
     #hasHadLock = false;
     #leader;
     #host;
-    #state = { status: 'connecting', reason: null, leads: false, encryption: null };
+    #state = CONNECTING;
     #load = NO_LOAD;
     #heard = [];
     #hearing;
@@ -37,12 +42,10 @@ export class Tab {
         const { channel, locks } = options;
         if (channel)
             channel.onmessage = ({ data }) => this.#hear(data);
-        this.#say({ kind: 'join' });
-        if (!locks) {
-            this.#led = this.#lead();
-            return;
-        }
-        this.#led = this.#leadWithLock(locks).catch((error) => {
+        const ask = () => this.#say({ kind: 'join' });
+        this.#lock = locks && new LeadLock({ locks, name: options.database.heritage.tabs, leaving: this.#leaving.signal, ask, lost: () => this.#resign() });
+        ask();
+        this.#led = this.#leadInTurn().catch((error) => {
             // The tab was closed before it was its turn.
             if (!this.#leaving.signal.aborted)
                 void this.#stopped(asIrisError(error));
@@ -94,14 +97,15 @@ export class Tab {
         await this.#options.emit({ name: 'state', value: this.#state });
         return unsettled;
     }
-    /** Waits for the lock, and leads. A client that has given way waits again, because the other tab may be closed before it. */
-    async #leadWithLock(locks) {
-        const name = this.#options.database.heritage.tabs;
-        const hasGivenWay = await locks.request(name, { signal: this.#leaving.signal }, () => this.#lead());
-        if (hasGivenWay)
-            await this.#leadWithLock(locks);
+    /** Waits for the lock, and leads. A client that has resigned waits again, because the other tab may be closed before it. */
+    async #leadInTurn() {
+        while (await (this.#lock?.hold(() => this.#lead()) ?? this.#lead())) {
+            // Two clients in the background would otherwise give way to each other for ever.
+            if (!this.#options.isBackground)
+                this.#say({ kind: 'join' });
+        }
     }
-    /** Leads until this tab is closed. Returns `true` if it has given way before that. */
+    /** Leads until this tab is closed. Returns `true` if it has resigned before that. */
     async #lead() {
         if (this.#leaving.signal.aborted)
             return false;
@@ -114,14 +118,19 @@ export class Tab {
         // The level belonged to the former leader's connection.
         await this.#tell(loadNotice(NO_LOAD));
         try {
-            const tell = (event, offset) => {
+            const leader = this.#id;
+            const tell = async (event, offset) => {
+                if (event.name === 'state' && leader !== this.#id)
+                    return;
                 if (!this.#options.isBackground)
-                    this.#say({ kind: 'event', leader: this.#id, event, offset });
-                return this.#tell(event);
+                    this.#say({ kind: 'event', leader, event, offset });
+                await this.#tell(event);
             };
-            this.#host = await Host.start({ ...this.#options, told: this.#told, tell });
+            this.#host = await Host.start({ ...this.#options, told: this.#told, tell, recover: (error) => this.#recover(error) });
         }
         catch (error) {
+            if (this.#isResigning)
+                return this.#stepDown();
             await this.#stopped(asIrisError(error));
             this.#leader = undefined;
             return false;
@@ -139,23 +148,49 @@ export class Tab {
         this.#options.leaderChanged();
         await new Promise((resolve) => {
             this.#release = resolve;
-            if (this.#isWanted)
+            if (this.#isResigning)
                 resolve();
         });
-        if (!this.#isWanted || this.#leaving.signal.aborted)
-            return false;
-        this.#isWanted = false;
+        return this.#isResigning && !this.#leaving.signal.aborted && this.#stepDown();
+    }
+    #resign() {
+        if (this.#leader !== this.#id)
+            return;
+        this.#isResigning = true;
+        this.#release?.();
+    }
+    /** Stops leading, and returns `true`. The next leader gets the calls that have no answer yet. */
+    async #stepDown() {
+        const host = this.#host;
+        this.#id = crypto.randomUUID();
+        this.#isResigning = false;
+        this.#hasHadLock = false;
         this.#host = undefined;
         this.#leader = undefined;
-        await host.stop();
+        if (!this.#options.isBackground)
+            this.#enqueue({ event: { name: 'state', value: { ...CONNECTING, encryption: this.#state.encryption } }, offset: undefined });
+        await host?.stop();
         return true;
     }
-    /** Runs a call in this tab. If a client in the background gives way before the answer, the next leader gets the call. */
+    /**
+     * Resigns and returns `true` if a new start can mend a failure of the database. Of two tabs that have taken the lock away at the
+     * same time, the one that is left with it may be the one that the database refuses.
+     */
+    #recover({ code }) {
+        const mend = async () => {
+            const canGoOn = code === 'replaced' ? this.#lock?.isStolen : await this.#options.database.reopen?.();
+            if (canGoOn)
+                this.#resign();
+            return canGoOn === true;
+        };
+        const result = mend();
+        this.#recovered = result;
+        return result;
+    }
+    /** Runs a call in this tab. If it resigns before the answer, the next leader gets the call. */
     #callHost(host, name, given) {
-        const result = host.call(name, given);
-        if (!this.#options.isBackground)
-            return result;
-        return result.catch((error) => {
+        return host.call(name, given).catch(async (error) => {
+            await this.#recovered;
             if (this.#host === host)
                 throw error;
             return this.call(name, given);
@@ -173,9 +208,10 @@ export class Tab {
         return reason ? IrisError.from(reason) : new IrisError('closed', 'the client has stopped');
     }
     #announce() {
-        if (!this.#host || this.#options.isBackground)
+        if (this.#leader !== this.#id || this.#options.isBackground)
             return;
-        this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset, load: this.#load });
+        const host = this.#host;
+        this.#say(host ? { kind: 'leader', leader: this.#id, state: host.state, offset: host.offset, load: this.#load } : { kind: 'starting' });
     }
     #say(said) {
         if (this.#leaving.signal.aborted && said.kind !== 'reply')
@@ -191,10 +227,13 @@ export class Tab {
     #hear(said) {
         if (this.#leaving.signal.aborted)
             return;
+        if (said.kind !== 'join' && said.kind !== 'call')
+            this.#lock?.heard();
         switch (said.kind) {
             case 'join':
                 this.#announce();
-                this.#giveWay();
+                if (this.#options.isBackground)
+                    this.#resign();
                 break;
             case 'background':
                 if (!this.#options.isBackground && !this.#hasHadLock)
@@ -215,12 +254,6 @@ export class Tab {
                     this.#take(said);
                 break;
         }
-    }
-    #giveWay() {
-        if (!this.#options.isBackground || this.#leader !== this.#id)
-            return;
-        this.#isWanted = true;
-        this.#release?.();
     }
     #follow({ leader, state, offset, load = NO_LOAD }) {
         // The former leader's announcement can arrive after this tab has got the lock.

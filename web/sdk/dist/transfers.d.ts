@@ -11,6 +11,8 @@ export type NewFile = Target & {
     /** The caption. */
     text?: string;
     reply_to?: MessagePointer;
+    /** Marks the message as one that passes on somebody's file. It is no reply. */
+    forwarded?: boolean;
     width?: number;
     height?: number;
     duration_ms?: number;

@@ -14,6 +14,8 @@ type Send = Target & Content & {
     ref?: unknown;
     /** A message of the same conversation. */
     reply_to?: MessagePointer;
+    /** Marks the message as one that passes on somebody's text or file. It needs encryption, and is no reply. */
+    forwarded?: boolean;
     /** Set by `Files.upload`. A file belongs to one message, so upload it again to forward it. */
     file?: FileInfo;
 };

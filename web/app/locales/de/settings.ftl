@@ -29,6 +29,7 @@ panels-dark = Dunkel
 panels-messages = Nachrichten
 panels-enter-sends = Eingabetaste sendet
 panels-shift-enter-make-new = Umschalt und Eingabe beginnen eine neue Zeile.
+panels-otherwise-new-line = Sonst beginnt sie eine neue Zeile.
 panels-ctrl-and-enter-send = Strg und Eingabe senden.
 panels-privacy = Privatsphäre
 panels-read-receipts = Lesebestätigungen

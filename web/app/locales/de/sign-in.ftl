@@ -145,5 +145,6 @@ signout-one-message-messages-not = { $count ->
         [one] Eine Nachricht wurde
        *[other] { $count } Nachrichten wurden
     } noch nicht gesendet. Das Abmelden löscht alles, was dieser Browser für { $user } aufbewahrt, auch Ungesendetes.
+signout-drafts = Das Abmelden löscht, was du in diesen Chats angefangen hast: { $names }
 signout-stay-signed-in = Angemeldet bleiben
 signout-delete-and-sign-out = Löschen und abmelden

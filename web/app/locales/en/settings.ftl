@@ -29,6 +29,7 @@ panels-dark = Dark
 panels-messages = Messages
 panels-enter-sends = Enter sends
 panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-otherwise-new-line = Otherwise it makes a new line.
 panels-ctrl-and-enter-send = Ctrl and Enter send.
 panels-privacy = Privacy
 panels-read-receipts = Read receipts

@@ -145,5 +145,6 @@ signout-one-message-messages-not = { $count ->
         [one] One message has
        *[other] { $count } messages have
     } not been sent yet. Signing out deletes everything that this browser keeps for { $user }, also what was not sent.
+signout-drafts = Signing out deletes what you have begun to write in these chats: { $names }
 signout-stay-signed-in = Stay signed in
 signout-delete-and-sign-out = Delete and sign out

@@ -45,7 +45,9 @@ export async function setBlock(app: App, user: string, on: boolean): Promise<voi
 /** Adds a reaction of the user, or takes it back if it is there. */
 export async function toggleReaction(app: App, chat: Chat, item: MessageItem, emoji: string): Promise<void> {
   const own = ownReactions(item, app.user);
-  const wanted = own.includes(emoji) ? own.filter((other) => other !== emoji) : [...own, emoji];
+  // Keyboards differ in whether they ask for the coloured form of an emoji.
+  const others = own.filter((other) => other.replaceAll('\ufe0f', '') !== emoji.replaceAll('\ufe0f', ''));
+  const wanted = others.length < own.length ? others : [...own, emoji];
   if (wanted.length > REACTIONS_MAX) return say(t('reaction-too-many', { count: REACTIONS_MAX }));
   if (!(await app.run(() => app.iris.react(chat.with, item, wanted)))) return;
   announce(wanted.includes(emoji) ? t('reaction-added', { emoji }) : t('reaction-removed', { emoji }));
@@ -61,13 +63,13 @@ export async function saveEdit(app: App, chat: Chat): Promise<void> {
   if (!edit) return;
   chat.edit.value = undefined;
   if (edit.text === edit.item.text) return;
-  if (!(await app.run(() => app.iris.edit(chat.with, edit.item, edit.text)))) chat.edit.value ??= edit;
+  if (!(await app.run(() => app.iris.edit(chat.with, edit.item, edit.text.trim() === '' ? '' : edit.text)))) chat.edit.value ??= edit;
 }
 
-/** Sends a message's text and file to other chats, as new messages of the user. `cancellation` ends what has not left yet. */
+/** Sends a message's text and file to other chats, as new messages of the user with a mark. `cancellation` ends what has not left yet. */
 export async function forward(app: App, from: Chat, item: MessageItem, chats: readonly Chat[], cancellation: AbortSignal): Promise<void> {
   for (const to of chats) {
-    await (item.file ? forwardFile(app, item, from, to, cancellation) : app.iris.send({ ...to.target, text: item.text }));
+    await (item.file ? forwardFile(app, item, from, to, cancellation) : app.iris.send({ ...to.target, text: item.text, forwarded: canSendRich(app, to) }));
     cancellation.throwIfAborted();
   }
 }

@@ -8,7 +8,9 @@ import { Arrivals } from './arrivals.js';
 import { blockedUsers, readBlocks } from './blocks.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
+import { DraftParts } from './draft-parts.js';
 import { explain } from './errors.js';
+import { uploads } from './files.js';
 import { Keys } from './keys.js';
 import { layersOf, showLayers } from './layers.js';
 import { listed } from './list.js';
@@ -47,6 +49,8 @@ export class App {
   readonly hasNoStorage = signal(false);
   /** The server is so overloaded that answers and messages may take long. */
   readonly isServerBusy = signal(false);
+  /** Number of messages that have come since the connection was made. */
+  readonly caughtUp = signal(0);
   readonly isSigningOut = signal(false);
   readonly preferences = signal<Preferences>({ notifications: false, sendWithEnter: true });
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
@@ -60,6 +64,7 @@ export class App {
   readonly recovery: Recovery;
   readonly #previews: Previews;
   readonly #memory: Memory;
+  readonly #draftParts: DraftParts;
   #watched: string | undefined;
   #refreshing: Promise<void> | undefined;
   #refreshNext: Promise<void> | undefined;
@@ -77,6 +82,7 @@ export class App {
     this.recovery = new Recovery(this);
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
+    this.#draftParts = new DraftParts(this);
   }
 
   static async start(session: Session, profile: Profile, recovery?: LinkKey): Promise<App> {
@@ -109,6 +115,7 @@ export class App {
     app.recovery.start();
     app.#recall(marks, drafts);
     await app.#listen();
+    app.#draftParts.recall().catch((error: unknown) => app.#failed(error));
     followHistory({ user, read: () => layersOf(app), show: (layers) => showLayers(app, layers) });
     return app;
   }
@@ -204,6 +211,9 @@ export class App {
       case 'draft':
         this.#memory.heard(this.chatOf(change.chat), change.text);
         break;
+      case 'draftPart':
+        this.#draftParts.heard(this.chatOf(change.chat), change.name, change.part);
+        break;
       case 'preferences':
         this.preferences.value = change.preferences;
         break;
@@ -239,13 +249,18 @@ export class App {
     if (this.keys.take(state, was)) void this.refresh();
     if (state.reason?.code === 'token_expired') this.tokens.forget();
     if (state.status === 'stopped' && state.reason?.code === 'database_failed') this.hasNoStorage.value = true;
+    // The client has stored something to get here, so a read has only met a database that was being opened again.
+    if (state.status === 'live' && was.status !== 'live') this.hasNoStorage.value = false;
     // Nobody knows who is there, until the server says it again; a tab that takes over has to ask anew.
     if (state.status !== 'live' && state.status !== 'syncing') {
       this.#watched = undefined;
       batch(() => this.chats.value.forEach((chat) => chat.lose()));
     }
     // The inbox may take long, so the list is read at once.
-    if (state.status === 'syncing' && was.status !== 'syncing') void this.refresh();
+    if (state.status === 'syncing' && was.status !== 'syncing') {
+      this.caughtUp.value = 0;
+      void this.refresh();
+    }
     if (state.status !== was.status && (state.status === 'syncing' || state.status === 'live')) this.#readBlocks();
     if (state.status === 'live' && was.status !== 'live') {
       void this.refresh().then(() => this.watch());
@@ -280,7 +295,7 @@ export class App {
         for (const item of items) {
           const chat = this.chatAt(item);
           chat.take(item);
-          if ((chat.newest.value?.upTo ?? -1) < item.seq) this.#previews.update(chat);
+          if ((chat.newest.value?.upTo ?? -1) < item.seq || chat.isMentioned) this.#previews.update(chat);
         }
         this.isListed.value = true;
       });
@@ -352,6 +367,7 @@ export class App {
       if (chat && chat.lastSeq.value === 0) chat.openedAt ||= this.#latest() + 1;
       this.open.value?.timeline.close();
       if (this.open.value) this.open.value.unfolded.value = new Set();
+      if (chat) chat.viewed.value = undefined;
       chat?.timeline.open(this.iris, chat.with, this.unreadLine.value);
       this.open.value = chat;
     });
@@ -433,9 +449,9 @@ export class App {
     }
   }
 
-  /** Signs out of this browser, unless messages or the last keys would be lost by it: then the person is asked. */
+  /** Signs out of this browser, unless messages, drafts or the last keys would be lost by it: then the person is asked. */
   async signOut(isSure = false): Promise<void> {
-    if (!isSure && (this.unsent > 0 || (await this.recovery.mayHaveLastKeys()))) {
+    if (!isSure && (this.unsent > 0 || this.unfinished.length > 0 || (await this.recovery.mayHaveLastKeys()))) {
       this.dialog.value = 'signOut';
       return;
     }
@@ -447,6 +463,7 @@ export class App {
       return;
     }
     this.#memory.close();
+    this.#draftParts.close();
     await this.iris.close(0);
     if (await this.run(() => this.profile.signOut(this.session))) this.#leave();
   }
@@ -462,14 +479,20 @@ export class App {
     location.reload();
   }
 
-  /** Messages that only this browser has. */
+  /** Messages and files that only this browser has. */
   get unsent(): number {
-    return [...this.chats.value.values()].reduce((sum, chat) => sum + chat.waiting.value.length, 0);
+    return [...this.chats.value.values()].reduce((sum, chat) => sum + chat.waiting.value.length, uploads.value.length);
+  }
+
+  /** The chats in which the person has begun something, and has not sent it. */
+  get unfinished(): Chat[] {
+    return [...this.chats.value.values()].filter((chat) => chat.hasDraft || chat.recording.value);
   }
 
   /** Leaves this tab to the next person. */
   #leave(): void {
     this.#memory.close();
+    this.#draftParts.close();
     forgetUser();
     // The next sign-in must not open the question about signing out again.
     history.replaceState(null, '');

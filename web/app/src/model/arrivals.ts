@@ -40,6 +40,7 @@ export class Arrivals {
       this.#showing = undefined;
       const news: News[] = [];
       batch(() => {
+        this.#app.caughtUp.value += this.#incoming.length;
         for (const incoming of this.#incoming.splice(0)) {
           separately(() => {
             const found = 'webhook' in incoming ? this.#showWebhook(incoming) : this.#show(incoming);

@@ -23,6 +23,8 @@ import type {
 import { isBlocked, noteBlock } from './blocks.js';
 import { nameSignal } from './directory.js';
 import { harmless } from './hidden.js';
+import { Offer } from './offer.js';
+import type { Recording } from './recorder.js';
 import { Timeline } from './timeline.js';
 import { t } from './words.js';
 
@@ -51,6 +53,11 @@ export class Chat {
   readonly draft = signal('');
   readonly replyTo = signal<MessageItem | undefined>(undefined);
   readonly edit = signal<Edit | undefined>(undefined);
+  readonly offer = new Offer();
+  /** A voice note that is neither sent nor discarded. It outlasts a look at another chat. */
+  readonly recording = signal<Recording | undefined>(undefined);
+  /** The key of the item whose picture fills the screen. */
+  readonly viewed = signal<string | undefined>(undefined);
   /** The `seq` of the last message that mentions this user. */
   readonly mentionedAt = signal(0);
   /** Number of older messages that are still being fetched, at most. */
@@ -117,6 +124,11 @@ export class Chat {
 
   get unread(): number {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
+  }
+
+  /** `true` if the person has begun a text or an edit, or has picked files. */
+  get hasDraft(): boolean {
+    return this.draft.value !== '' || this.edit.value !== undefined || this.offer.files.value.length > 0;
   }
 
   get isEncrypted(): boolean {

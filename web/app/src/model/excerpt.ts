@@ -1,40 +1,52 @@
-/** The place in a text at which a search has matched. */
+/** The places in a text at which a search has matched. */
 
 import { searchable } from './names.js';
 
-/** Characters that an excerpt has before and after the match. */
+/** Characters that an excerpt has before its first match, and from there on. */
 const BEFORE_MAX = 24;
-const AFTER_MAX = 120;
+const AFTER_MAX = 140;
 
-export interface Excerpt {
-  before: string;
-  match: string;
-  after: string;
+/** The indices of the first character of a match, and of the one behind it. */
+export type Match = [start: number, end: number];
+
+export interface Part {
+  text: string;
+  isMatch: boolean;
 }
 
-/** Returns the indices at which the first match of `typed` begins and ends, whatever its accents and capitals. */
-export function matchIn(characters: readonly string[], typed: string): [start: number, end: number] | undefined {
-  const folded = characters.map(searchable);
-  const wanted = searchable(typed.replace(/\s+/g, ' '));
-  const offset = folded.join('').indexOf(wanted);
-  if (offset < 0) return undefined;
+/** Returns the first match of each word and phrase of `typed`, whatever their accents and capitals, in the order of the text. */
+export function matchesIn(characters: readonly string[], typed: string): Match[] {
+  const folded = characters.map((character) => searchable(character).replace(/\s/, ' '));
+  const text = folded.join('');
   // Folding changes lengths, so each folded unit remembers the character that it came from.
   const origins = folded.flatMap((units, at) => Array.from({ length: units.length }, () => at));
-  const start = origins[offset] ?? 0;
-  const end = Math.max((origins[offset + wanted.length - 1] ?? 0) + 1, origins[offset + wanted.length] ?? characters.length);
-  return [start, end];
+  const matches = termsOf(typed).flatMap((term): Match[] => {
+    const offset = text.indexOf(term);
+    if (offset < 0) return [];
+    const end = Math.max((origins[offset + term.length - 1] ?? 0) + 1, origins[offset + term.length] ?? characters.length);
+    return [[origins[offset] ?? 0, end]];
+  });
+  return matches.sort(([one], [other]) => one - other);
 }
 
-/** Returns the first match of `typed` and the text around it. Without one, the text's beginning. */
-export function excerptOf(text: string, typed: string): Excerpt {
+/** Returns the text around the first match of `typed`. Without one, the text's beginning. */
+export function excerptOf(text: string, typed: string): Part[] {
   const characters = [...text.replace(/\s+/g, ' ')];
-  const found = matchIn(characters, typed);
-  if (!found) return { before: '', match: '', after: characters.slice(0, AFTER_MAX).join('') };
-  const [start, end] = found;
-  const before = characters.slice(Math.max(0, start - BEFORE_MAX), start).join('');
-  return {
-    before: start > BEFORE_MAX ? `…${before.replace(/^\S* /, '')}` : before,
-    match: characters.slice(start, end).join(''),
-    after: characters.slice(end, end + AFTER_MAX).join(''),
-  };
+  const matches = matchesIn(characters, typed);
+  const first = matches[0]?.[0] ?? 0;
+  const last = first + AFTER_MAX;
+  const between = (start: number, end: number): string => characters.slice(start, Math.min(end, last)).join('');
+  const before = between(Math.max(0, first - BEFORE_MAX), first);
+  const parts = [{ text: first > BEFORE_MAX ? `…${before.replace(/^\S* /, '')}` : before, isMatch: false }];
+  let done = first;
+  for (const [start, end] of matches) {
+    parts.push({ text: between(done, start), isMatch: false }, { text: between(Math.max(done, start), end), isMatch: true });
+    done = Math.max(done, end);
+  }
+  return [...parts, { text: between(done, last), isMatch: false }].filter((part) => part.text !== '');
+}
+
+function termsOf(typed: string): string[] {
+  const terms = searchable(typed).replace(/\s+/g, ' ').match(/"[^"]*"|[^" ]+/g) ?? [];
+  return terms.map((term) => term.replaceAll('"', '').trim()).filter((term) => term !== '');
 }

@@ -41,7 +41,7 @@ export async function forwardFile(app: App, item: MessageItem, from: Chat, to: C
   if (!blob) return;
   const { name, width = 0, height = 0, duration_ms = 0 } = file;
   const thumbnail = app.iris.files.thumbnail(file);
-  await upload(app, { ...to.target, blob, name, text, width, height, duration_ms, ...(thumbnail && { thumbnail }) }, cancellation);
+  await upload(app, { ...to.target, blob, name, text, forwarded: true, width, height, duration_ms, ...(thumbnail && { thumbnail }) }, cancellation);
 }
 
 /** Hands the file of a message to the browser's downloads. */
@@ -56,7 +56,8 @@ export async function saveFile(app: App, chat: Chat, { file }: MessageItem): Pro
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
+/** Returns a size in the units that phones and file managers show. */
 export function sizeText(bytes: number): string {
-  const [unit, length] = bytes >= 2 ** 20 ? ['MiB', 2 ** 20] : bytes >= 2 ** 10 ? ['KiB', 2 ** 10] : ['B', 1];
+  const [unit, length] = bytes >= 999_500 ? ['MB', 1e6] : bytes >= 1e3 ? ['kB', 1e3] : ['B', 1];
   return `${(bytes / length).toLocaleString(locale(), { maximumFractionDigits: bytes / length < 10 ? 1 : 0 })} ${unit}`;
 }

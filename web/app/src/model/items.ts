@@ -5,7 +5,7 @@ import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { gistWith } from './gist.js';
-import { harmless } from './hidden.js';
+import { drawable, harmless } from './hidden.js';
 import { locale, t } from './words.js';
 
 /** The author of the notices of all webhooks, who is no person. */
@@ -92,7 +92,7 @@ export function durationText(seconds: number): string {
 
 /** Returns the notice of a webhook in one line. */
 export function noticeText({ webhook, text }: { webhook: string; text: string }): string {
-  return t('webhook-line', { webhook: harmless(webhook), text });
+  return t('webhook-line', { webhook: harmless(webhook), text: drawable(text) });
 }
 
 function webhookChangeText(isAdded: boolean, webhook: string, by: string, me: string): string {

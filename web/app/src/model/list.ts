@@ -11,9 +11,9 @@ export interface Wanted {
 
 /** The chats to be shown: pinned ones first, then the latest. */
 export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Chat[] {
-  const wanted = searchable(filter.trim());
+  const words = searchable(filter).match(/\S+/g);
   const shown = [...chats].filter((chat) => {
-    if (wanted) return searchable(chat.name.value).includes(wanted);
+    if (words) return words.every((word) => searchable(chat.name.value).includes(word));
     return chat.archived.value === archived && isBegun(chat);
   });
   const pinned = (chat: Chat) => Number(chat.pinned.value);
@@ -21,7 +21,7 @@ export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Cha
 }
 
 function isBegun(chat: Chat): boolean {
-  const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.draft.value !== '' || chat.newest.value?.item !== undefined;
+  const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.hasDraft || chat.newest.value?.item !== undefined;
   return chat.lastSeq.value > 0 || chat.standing.value === 'invited' || chat.openedAt > 0 || isWritten;
 }
 

@@ -18,9 +18,12 @@ export function fold(text: string): string {
   return text.normalize('NFKC').toLowerCase();
 }
 
-/** Returns a text as the search compares it: without accents and capitals. */
+/** Characters that NFKD leaves alone, and what people type in their place. */
+const TYPED_AS: Record<string, string> = { ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th', ð: 'd', đ: 'd', ı: 'i', ł: 'l', ø: 'o', ς: 'σ', '’': "'", '„': '"', '“': '"', '”': '"', '–': '-' };
+
+/** Returns a name or text as it is compared with typed words: without accents and capitals. */
 export function searchable(text: string): string {
-  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^ -~]/g, (character) => TYPED_AS[character] ?? character);
 }
 
 export type Typed =

@@ -52,12 +52,9 @@ export function followHistory({ user, read, show }: Options): void {
 
   addEventListener('popstate', () => {
     depth = shown().length;
-    if (isMoving) {
-      isMoving = false;
-      settle();
-    } else {
-      show(shown());
-    }
+    if (!isMoving) show(shown());
+    isMoving = false;
+    settle();
   });
 
   effect(() => {

@@ -6,7 +6,7 @@ import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import type { Chat } from './chat.js';
 import { gistOf } from './items.js';
-import { NAMELESS, detailOf, showInstead, toldBy, withText, withdrawDeleted, type Subject } from './notices.js';
+import { NAMELESS, detailOf, showInstead, shownAbout, toldBy, withText, withdrawDeleted, type Subject } from './notices.js';
 import { t } from './words.js';
 
 /** A message that is new to the person. */
@@ -83,11 +83,29 @@ export function notifyOf(app: App, { chat, entry, title, text }: News): void {
   });
 }
 
-/** Takes back the notifications of messages when they are deleted. */
-export function followDeletions(iris: Iris): void {
+/** Takes back the notifications of messages when they are deleted, and corrects those of edited ones. */
+export function followChanges(app: App): void {
+  const { iris } = app;
   iris.onNotice('deleted', () => {
     if (permission() === 'granted') void inTurn(async () => withdrawDeleted(await serviceWorker(), iris));
   });
+  iris.onNotice('edited', ({ conversation }) => {
+    const showsText = permission() === 'granted' && detailOf(app.preferences.value) === 'text';
+    if (showsText && app.state.value.leads) void inTurn(() => correct(iris, conversation));
+  });
+}
+
+/** Gives the notification of a conversation the present text of its message, without a sound. */
+async function correct(iris: Iris, conversation: string): Promise<void> {
+  const worker = await serviceWorker();
+  for (const { title, body, data } of await shownAbout(worker, { user: iris.user, conversation })) {
+    const about = data as Subject;
+    const told = await toldBy(iris, about);
+    if (told?.item.type !== 'message' || !told.item.edited) continue;
+    const shown = withText(told);
+    const text = shown ? gistOf(shown) : t('notify-count', { count: 1 });
+    if (text !== body) await showInstead(worker, { title, body: text, about, isSilent: true });
+  }
 }
 
 /** Takes back a user's notifications: that of a chat which has been read, or all. */

@@ -2,8 +2,11 @@
 
 /** Pixels of a picture that is decoded. A larger one could use up the memory, so it is treated as a file. */
 const PIXELS_MAX = 50_000_000;
-/** Pixels of the longer side of a picture that is sent. */
-const SIDE_MAX = 4096;
+/** Pixels of the shorter side of a photo that is sent smaller. The longer side is free, so that a long screenshot stays readable. */
+const SHORTER_SIDE_MAX = 1_536;
+/** Pixels of a canvas, and of its sides, that every phone manages. */
+const CANVAS_PIXELS_MAX = 16_000_000;
+const CANVAS_SIDE_MAX = 16_384;
 const THUMBNAIL_BYTES_MAX = 16_384;
 /** Lengths of a thumbnail's longer side. The first one that gives few enough bytes is taken. */
 const THUMBNAIL_SIDES = [320, 200, 100];
@@ -51,29 +54,41 @@ export function isCanvasFaithful(): boolean {
   return context.getImageData(0, 0, 16, 16).data.every((value, at) => Math.abs(value - (drawn.data[at] ?? 0)) <= 2);
 }
 
-/** Decodes a picture and encodes it again. A GIF keeps its bytes, so that it still moves. */
-export async function preparePicture(file: Blob, fileName: string): Promise<Picture> {
+/**
+ * Returns a picture to send. A photo is encoded again, and smaller unless `isFull`. Screenshots, drawings and animations keep their
+ * pixels: `clean` returns their bytes without metadata. Where that fails, they are encoded again, too.
+ */
+export async function preparePicture(file: File, clean: () => Promise<Blob>, isFull: boolean): Promise<Picture> {
+  const format = await formatOf(file);
   const bitmap = await createImageBitmap(file);
   try {
+    const { width, height } = bitmap;
     const thumbnail = await thumbnailOf(bitmap);
     const small = thumbnail ? { thumbnail } : {};
-    if (await isGif(file)) return { blob: file, name: fileName, width: bitmap.width, height: bitmap.height, ...small };
-    // Screenshots and drawings stay sharp and transparent.
-    const isLossless = file.type === 'image/png' || file.type === 'image/webp';
-    const size = fit(bitmap, SIDE_MAX);
-    const blob = await encode(bitmap, size, isLossless ? 'image/png' : 'image/jpeg', 0.85);
-    const name = `${fileName.replace(/\.[^.]*$/, '')}.${isLossless ? 'png' : 'jpg'}`;
+    const isLossless = format !== undefined && format !== 'jpeg';
+    const cleaned = isLossless || (isFull && format) ? await clean().catch(() => undefined) : undefined;
+    if (cleaned) return { blob: cleaned, name: file.name, width, height, ...small };
+    const wanted = isFull || isLossless ? 1 : SHORTER_SIDE_MAX / Math.min(width, height);
+    const scale = Math.min(wanted, Math.sqrt(CANVAS_PIXELS_MAX / (width * height)));
+    const size = fit(bitmap, Math.min(CANVAS_SIDE_MAX, scale * Math.max(width, height)));
+    const blob = await encode(bitmap, size, isLossless ? 'image/png' : 'image/jpeg', isFull ? 0.92 : 0.8);
+    const name = `${file.name.replace(/\.[^.]*$/, '')}.${isLossless ? 'png' : 'jpg'}`;
     return { blob, name, ...size, ...small };
   } finally {
     bitmap.close();
   }
 }
 
-export async function isGif(file: Blob): Promise<boolean> {
-  return (await file.slice(0, 4).text()) === 'GIF8';
+/** Returns the format of a picture by its first bytes, if it is one that every client shows. */
+export async function formatOf(file: Blob): Promise<'jpeg' | 'png' | 'webp' | 'gif' | undefined> {
+  const start = String.fromCharCode(...new Uint8Array(await file.slice(0, 12).arrayBuffer()));
+  if (start.startsWith('\xff\xd8\xff')) return 'jpeg';
+  if (start.startsWith('\x89PNG')) return 'png';
+  if (start.startsWith('RIFF') && start.endsWith('WEBP')) return 'webp';
+  return start.startsWith('GIF8') ? 'gif' : undefined;
 }
 
-async function thumbnailOf(bitmap: ImageBitmap): Promise<Blob | undefined> {
+export async function thumbnailOf(bitmap: ImageBitmap): Promise<Blob | undefined> {
   for (const side of THUMBNAIL_SIDES) {
     const thumbnail = await encode(bitmap, fit(bitmap, side), 'image/jpeg', 0.6);
     if (thumbnail.size <= THUMBNAIL_BYTES_MAX) return thumbnail;

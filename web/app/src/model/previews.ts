@@ -1,4 +1,4 @@
-/** Reads the items that are shown outside of a timeline: the newest of each chat, and those that are being answered or edited. */
+/** Reads the items that are shown outside of a timeline: the newest of each chat, its last mention, and those being answered or edited. */
 
 import type { Iris } from '@iris/sdk';
 import type { Chat } from './chat.js';
@@ -37,6 +37,11 @@ export class Previews {
 
   async #read(chat: Chat): Promise<void> {
     chat.takeNewest(await this.#iris.items(chat.with, { limit: 1 }), this.#iris.user);
+    const seq = chat.mentionedAt.value;
+    if (chat.isMentioned) {
+      const { items } = await this.#iris.items(chat.with, { around: { seq }, limit: 1 });
+      if (chat.mentionedAt.value === seq && items.some((item) => item.seq === seq && item.type === 'deleted')) chat.mentionedAt.value = 0;
+    }
     for (const key of [chat.replyTo.value?.key, chat.edit.value?.item.key]) {
       if (key === undefined) continue;
       const { items } = await this.#iris.items(chat.with, { around: key, limit: 1 });

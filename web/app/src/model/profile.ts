@@ -13,6 +13,8 @@ import type { Warning } from './warnings.js';
 const NAME = 'iris-app';
 const LAYOUT = 3;
 const NAMES = 'display names';
+/** The second part of the keys under which the preferences have the parts of drafts. */
+const DRAFT_PARTS = 'parts of drafts';
 const STORES = ['chats', 'drafts', 'preferences', 'warnings'] as const;
 
 /** A user's sign-in on this browser profile. */
@@ -50,6 +52,8 @@ export interface Preferences {
   /** The person has declined the offer to turn encryption on. */
   wasOfferedEncryption?: boolean;
   sendWithEnter: boolean;
+  /** The same for the keyboard on a phone's screen, which has no other key for a new line. */
+  sendWithReturn?: boolean;
   /** The skin tone of emoji, from 1 to 5. */
   skinTone?: number;
 }
@@ -65,9 +69,17 @@ export interface ChatMarks {
   mentionedAt?: number;
 }
 
+/** What a draft has beside its text and files: the keys of the items that it answers or edits, and the caption of the files. */
+export interface DraftSubject {
+  reply?: string;
+  edit?: { key: string; text: string };
+  caption?: string;
+}
+
 /** What the other tabs are told. */
 export type Change =
   | { kind: 'draft'; user: string; chat: string; text: string }
+  | { kind: 'draftPart'; user: string; chat: string; name: string; part: DraftSubject | undefined }
   | { kind: 'preferences'; user: string; preferences: Preferences }
   | { kind: 'encryption'; user: string }
   | { kind: 'signedIn'; user: string; device: string }
@@ -143,6 +155,7 @@ export class Profile {
     await this.#write('drafts', (store) => store.delete(ofUser(user)));
     await this.#write('preferences', (store) => store.delete(user));
     await this.#write('preferences', (store) => store.delete([user, NAMES]));
+    await this.#write('preferences', (store) => store.delete(draftPartsOf(user)));
     await this.#write('warnings', (store) => store.delete(user));
     await Iris.forget(user, device);
   }
@@ -183,6 +196,21 @@ export class Profile {
       if (text === '') store.delete([user, chat]);
       else store.put(text, [user, chat]);
       // Said so at once, it holds although the page goes.
+      store.transaction.commit();
+    });
+  }
+
+  /** Returns the parts of all drafts of a user, ascending by chat and name. */
+  async draftParts(user: string): Promise<{ chat: string; name: string; part: DraftSubject | File }[]> {
+    return answer((await this.#read('preferences')).getAll(draftPartsOf(user)));
+  }
+
+  /** Keeps or deletes a part of a draft. Other tabs are told of all but a new file. */
+  async keepDraftPart(user: string, chat: string, name: string, part: DraftSubject | File | undefined): Promise<void> {
+    if (!(part instanceof File)) this.#tell({ kind: 'draftPart', user, chat, name, part });
+    await this.#write('preferences', (store) => {
+      if (part) store.put({ chat, name, part }, [user, DRAFT_PARTS, chat, name]);
+      else store.delete([user, DRAFT_PARTS, chat, name]);
       store.transaction.commit();
     });
   }
@@ -292,6 +320,10 @@ async function openEngine(blocked?: () => void): Promise<IDBDatabase> {
 /** All keys `[user, …]`. */
 function ofUser(user: string): IDBKeyRange {
   return IDBKeyRange.bound([user], [user, []]);
+}
+
+function draftPartsOf(user: string): IDBKeyRange {
+  return IDBKeyRange.bound([user, DRAFT_PARTS], [user, DRAFT_PARTS, []]);
 }
 
 export function newDevice(): string {

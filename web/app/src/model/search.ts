@@ -19,6 +19,12 @@ export interface Results {
   since: number | null;
 }
 
+/** The messages to which a search is limited: those of one chat, and those of one author. */
+export interface Filters {
+  place: With | undefined;
+  from: string | undefined;
+}
+
 type Batch = Omit<Results, 'isRunning'>;
 
 export class Search {
@@ -34,9 +40,9 @@ export class Search {
   #isStale = false;
   #isClosed = false;
 
-  constructor(iris: Iris, text: string, place: With | undefined, failed: (error: unknown) => void) {
+  constructor(iris: Iris, text: string, filters: Filters, failed: (error: unknown) => void) {
     this.#iris = iris;
-    this.#batches = () => batchesOf(iris, text, place);
+    this.#batches = () => batchesOf(iris, text, filters);
     this.#failed = failed;
     this.#stops = [
       iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeat()),
@@ -106,11 +112,12 @@ export class Search {
 }
 
 /** Yields the hits of a text, and then the mentions that are shown with it as their name. A stored mention has only the user name. */
-async function* batchesOf(iris: Iris, text: string, place: With | undefined): AsyncGenerator<Batch, void> {
+async function* batchesOf(iris: Iris, text: string, { place, from }: Filters): AsyncGenerator<Batch, void> {
   const options = { limit: HITS_MAX, ...(place && { place }) };
-  yield* iris.search(text, options);
+  const author = from === undefined ? '' : `from:${from} `;
+  yield* iris.search(`${author}${text}`, options);
   for (const user of usersCalled(text)) {
-    for await (const { hits, since } of iris.search(`@${user}`, options)) {
+    for await (const { hits, since } of iris.search(`${author}@${user}`, options)) {
       yield { hits: hits.filter(({ item }) => item.type === 'message' && item.mentions.includes(user)), since };
     }
   }

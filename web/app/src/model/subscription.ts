@@ -4,7 +4,7 @@ import { effect, signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
 import type { App } from './app.js';
 import { addressOf, subscribe, type Detail, type Order, type Subject } from './notices.js';
-import { askPermission, followDeletions, permission, serviceWorker } from './notify.js';
+import { askPermission, followChanges, permission, serviceWorker } from './notify.js';
 import { chooseUser } from './signin.js';
 import { language } from './words.js';
 
@@ -50,7 +50,7 @@ export function followNotifications(app: App): void {
     if (isDue && (app.preferences.peek().notifications || app.preferences.peek().wasAsked)) void update(app);
   });
   if (!('serviceWorker' in navigator)) return;
-  followDeletions(app.iris);
+  followChanges(app);
   // It also lets the page start without a connection. Everything else works without it.
   serviceWorker().catch(() => undefined);
   navigator.serviceWorker.addEventListener('message', ({ data, ports }: MessageEvent<Order>) => {

@@ -47,7 +47,16 @@ export function bestLanguage(tags: readonly string[]): Language {
 /** Returns the locale for dates and numbers: the browser's, if it is of the language in use or of none that Iris has. */
 export function locale(): string {
   const own = globalThis.navigator?.language ?? 'en';
-  return bestLanguage([own]) === language() ? own : language();
+  return bestLanguage([own]) === language() && isLanguageTag(own) ? own : language();
+}
+
+/** Returns `false` for a name like `C`, which WebKit passes on from the system. */
+function isLanguageTag(tag: string): boolean {
+  try {
+    return Intl.getCanonicalLocales(tag).length > 0;
+  } catch {
+    return false;
+  }
 }
 
 /** Loads a catalogue and uses it. If that fails, the words stay as they are, because a page in English is better than none. */

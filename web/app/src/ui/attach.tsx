@@ -9,11 +9,12 @@ import type { Chat } from '../model/chat.js';
 import { explainCode } from '../model/errors.js';
 import { FILE_BYTES_MAX, sizeText, uploads } from '../model/files.js';
 import { harmless } from '../model/hidden.js';
-import { cancelOffer, leaveOut, type Offered, offer, offerFiles, sendOffer } from '../model/offer.js';
+import type { Offered } from '../model/offer.js';
 import { t } from '../model/words.js';
 import { useAddress } from './blob-address.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
+import { useOverlay } from './overlay.js';
 import { IconButton, Switch } from './parts.js';
 
 interface Props {
@@ -26,7 +27,7 @@ export function AttachButton({ app, chat }: Props): JSX.Element {
   const picked = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     // The dialog gives the focus back to the element that had it, and people go on typing.
     if (hasPointer()) currentTarget.form?.querySelector('textarea')?.focus();
-    void offerFiles(app, chat, [...(currentTarget.files ?? [])]);
+    void chat.offer.add(app, [...(currentTarget.files ?? [])]);
     // Otherwise the same file could not be picked again.
     currentTarget.value = '';
   };
@@ -38,7 +39,7 @@ export function AttachButton({ app, chat }: Props): JSX.Element {
   );
 }
 
-/** The uploads of a chat, and its dialog of files that are not sent yet. */
+/** The uploads of a chat, and the files that are not sent yet. */
 export function Uploads({ app, chat }: Props): JSX.Element {
   const own = uploads.value.filter((upload) => ('to' in upload ? upload.to === chat.user : upload.group === chat.group));
   return (
@@ -50,7 +51,7 @@ export function Uploads({ app, chat }: Props): JSX.Element {
           ))}
         </ul>
       )}
-      {offer.value?.chat === chat && <OfferDialog app={app} chat={chat} files={offer.value.files} />}
+      {chat.offer.files.value.length > 0 && (chat.offer.isOpen.value ? <OfferDialog app={app} chat={chat} /> : <PutAside chat={chat} />)}
     </>
   );
 }
@@ -71,22 +72,48 @@ function Upload({ app, upload }: { app: App; upload: Transfer }): JSX.Element {
   );
 }
 
-function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }): JSX.Element {
+/** Files of the draft whose dialog was left by Back or by a reload. */
+function PutAside({ chat: { offer } }: { chat: Chat }): JSX.Element {
+  const names = offer.files.value.map(({ file }) => harmless(file.name));
+  const open = (): void => {
+    offer.isOpen.value = true;
+  };
+  return (
+    <div class="upload put-aside">
+      <span class="file-text">
+        <strong dir="auto">{names.join(', ')}</strong>
+        <small>{t('files-put-aside', { count: names.length })}</small>
+      </span>
+      <button type="button" class="link" onClick={open}>
+        {t('files-continue')}
+      </button>
+      <IconButton icon="trash" label={t('files-discard')} onClick={() => offer.discard()} />
+    </div>
+  );
+}
+
+function OfferDialog({ app, chat }: Props): JSX.Element {
+  const { offer } = chat;
+  const files = offer.files.value;
+  const [isFull, setFull] = useState(false);
   const [asFile, setAsFile] = useState(false);
-  const [caption, setCaption] = useState('');
   const attempts = useAttempts();
   const hasMedia = files.some(({ isDrawn, cleaned }) => isDrawn || cleaned !== undefined);
   const located = files.filter(({ file, keepsLocation }) => keepsLocation && file.size <= FILE_BYTES_MAX).map(({ file }) => harmless(file.name));
-  const close = (): void => cancelOffer(chat);
-  // The browser's Back closes the dialog together with its chat.
-  useLayoutEffect(() => () => cancelOffer(chat), [chat]);
-  const send = (): Promise<void> => sendOffer(app, chat, asFile, caption.trim(), () => setCaption(''));
+  const hasPhoto = files.some(({ file, isDrawn }) => isDrawn && !/png|webp|gif/.test(file.type));
+  const close = (): void => offer.discard();
+  useOverlay(() => offer.putAside());
+  useLayoutEffect(() => () => offer.putAside(), [offer]);
+  const setCaption = (caption: string): void => {
+    offer.caption.value = caption;
+  };
+  const send = (): Promise<void> => offer.send(app, chat, asFile ? 'original' : isFull ? 'full' : 'standard');
   return (
     <FormDialog title={t('files-send-to', { name: chat.name.value })} close={close} isKept>
       <Form attempts={attempts} submit={send}>
         <ul class={`offered${files.length === 1 ? ' is-single' : ''}`}>
           {files.map((offered) => (
-            <OfferedFile key={offered} offered={offered} />
+            <OfferedFile key={offered} offered={offered} leaveOut={() => offer.leaveOut(offered)} />
           ))}
         </ul>
         {/* The list scrolls, so a file's own warning may be out of sight. */}
@@ -99,11 +126,12 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
           maxLength={4000}
           placeholder={t('files-caption')}
           aria-label={t('files-caption')}
-          value={caption}
+          value={offer.caption.value}
           onInput={(event) => setCaption(event.currentTarget.value)}
-          onPaste={(event) => void offerFiles(app, chat, [...(event.clipboardData?.files ?? [])])}
+          onPaste={(event) => void chat.offer.add(app, [...(event.clipboardData?.files ?? [])])}
         />
         {files.some(({ isPicture, isDrawn }) => isPicture && !isDrawn) && <p class="hint">{t('files-no-canvas')}</p>}
+        {hasPhoto && <Switch label={t('files-full-quality')} hint={t('files-full-quality-hint')} on={isFull || asFile} set={setFull} disabled={attempts.isBusy || asFile} />}
         {hasMedia && <Switch label={t('files-as-file')} hint={t('files-as-file-hint')} on={asFile} set={setAsFile} disabled={attempts.isBusy} />}
         <div class="dialog-buttons">
           <button type="button" class="button button-quiet" onClick={close}>
@@ -118,7 +146,7 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
   );
 }
 
-function OfferedFile({ offered }: { offered: Offered }): JSX.Element {
+function OfferedFile({ offered, leaveOut }: { offered: Offered; leaveOut: () => void }): JSX.Element {
   const { file, isPicture, keepsLocation } = offered;
   const isTooLarge = file.size > FILE_BYTES_MAX;
   const address = useAddress(isPicture ? file : undefined);
@@ -141,7 +169,7 @@ function OfferedFile({ offered }: { offered: Offered }): JSX.Element {
           </small>
         )}
       </span>
-      <IconButton icon="close" label={t('files-leave-out', { name })} onClick={() => leaveOut(offered)} />
+      <IconButton icon="close" label={t('files-leave-out', { name })} onClick={leaveOut} />
     </li>
   );
 }

@@ -34,13 +34,16 @@ export interface BubbleProps {
   hasMenu: boolean;
   /** The tab key stops at this message and its buttons. The arrow keys lead to the others. */
   isTabStop: boolean;
+  /** The message is a picture of an album, which shows its author and its caption. */
+  isTile: boolean;
   openMenu: (request: MenuRequest) => void;
 }
 
-export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTabStop, openMenu }: BubbleProps): JSX.Element {
+export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTabStop, isTile, openMenu }: BubbleProps): JSX.Element {
   const [isHovered, setHovered] = useState(false);
   const own = item.from === app.user;
-  const author = own ? t('message-you') : displayName(item.from);
+  const name = own ? t('message-you') : displayName(item.from);
+  const author = item.type === 'message' && item.forwarded ? `${name}, ${t('message-forwarded')}` : name;
   const tabIndex = isTabStop ? 0 : -1;
   const reply = canAnswer(app, chat, item) ? (): void => chat.beginReply(item) : undefined;
   const menuAt = (x: number, y: number): void => openMenu({ key: item.key, x, y, view: 'menu' });
@@ -65,7 +68,7 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
     // The browser's own menu copies a link or a selection.
     const selection = getSelection();
     const isSelected = selection?.isCollapsed === false && selection.containsNode(event.currentTarget, true);
-    if (isSelected || (event.target as Element).closest('a, dialog')) return;
+    if (isSelected || (event.target as Element).closest('a, dialog, video')) return;
     event.preventDefault();
     menuAt(event.clientX, event.clientY);
   };
@@ -86,14 +89,9 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
       {...gestures}
     >
       <div class="bubble">
-        {chat.isGroup && !own && opens && (
-          <span class={`bubble-name ink-${colourOf(item.from)}`}>
-            {author}
-            <BotMark user={item.from} />
-          </span>
-        )}
+        {chat.isGroup && !own && opens && !isTile && <AuthorName user={item.from} />}
         {item.doubtful && <DoubtMark item={item} own={own} tabIndex={tabIndex} />}
-        <Content app={app} chat={chat} item={item} tabIndex={tabIndex} />
+        {isTile && item.type === 'message' ? <Attachment app={app} chat={chat} item={item} /> : <Content app={app} chat={chat} item={item} tabIndex={tabIndex} />}
         <Meta chat={chat} item={item} own={own} />
         {item.type === 'message' && (
           <span class="message-actions">
@@ -105,6 +103,15 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
       </div>
       {item.type === 'message' && item.reactions.length > 0 && <Reactions app={app} chat={chat} item={item} tabIndex={tabIndex} />}
     </article>
+  );
+}
+
+export function AuthorName({ user }: { user: string }): JSX.Element {
+  return (
+    <span class={`bubble-name ink-${colourOf(user)}`}>
+      {displayName(user)}
+      <BotMark user={user} />
+    </span>
   );
 }
 
@@ -126,6 +133,11 @@ function Content({ app, chat, item, tabIndex }: PartProps<Item>): JSX.Element {
   if (item.type !== 'message') return <span class="bubble-other">{lineOf(item, app.user)}</span>;
   return (
     <>
+      {item.forwarded && (
+        <span class="bubble-forwarded">
+          <Icon name="forward" size={13} /> {t('message-forwarded')}
+        </span>
+      )}
       {item.reply_to && <Quote quote={item.reply_to} chat={chat} me={app.user} tabIndex={tabIndex} />}
       {item.file && <Attachment app={app} chat={chat} item={item} />}
       {(item.text !== '' || !item.file) && <RichText item={item} me={app.user} tabIndex={tabIndex} />}

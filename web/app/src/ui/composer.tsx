@@ -7,9 +7,9 @@ import type { App } from '../model/app.js';
 import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
+import { enterSends } from '../model/enter-key.js';
 import { colourOf } from '../model/format.js';
 import { lineOf } from '../model/items.js';
-import { offerFiles } from '../model/offer.js';
 import { locale, t } from '../model/words.js';
 import { AttachButton, Uploads } from './attach.js';
 import { useCompletion } from './completion.js';
@@ -95,8 +95,10 @@ export function Composer({ app, chat }: Props): JSX.Element {
   const insert = (inserted: string, start?: number): void => {
     const box = field.current;
     if (!box) return;
-    box.setRangeText(inserted, start ?? box.selectionStart, box.selectionEnd, 'end');
     box.focus();
+    box.setSelectionRange(start ?? box.selectionStart, box.selectionEnd);
+    // Only this command can be undone by Ctrl+Z.
+    if (!document.execCommand('insertText', false, inserted)) box.setRangeText(inserted, box.selectionStart, box.selectionEnd, 'end');
     write(box);
   };
   const completion = useCompletion(app, chat, text, caret, (start, mention) => insert(mention, start));
@@ -126,7 +128,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
     if (key === 'ArrowUp' && altKey) return focusMessages();
     if (key === 'ArrowUp' && text === '' && !subject) return editLast();
-    const sends = key === 'Enter' && (app.preferences.value.sendWithEnter ? !shiftKey : ctrlKey || metaKey);
+    const sends = key === 'Enter' && (enterSends(app) ? !shiftKey : ctrlKey || metaKey);
     if (sends) send();
     return sends;
   };
@@ -141,10 +143,9 @@ export function Composer({ app, chat }: Props): JSX.Element {
 
   const paste = (event: ClipboardEvent): void => {
     const files = [...(event.clipboardData?.files ?? [])];
-    // Office programs put a picture of the copied text beside it.
-    if (files.length === 0 || !takesFiles || event.clipboardData?.types.includes('text/rtf')) return;
+    if (files.length === 0 || !takesFiles || isCopiedText(event.clipboardData)) return;
     event.preventDefault();
-    void offerFiles(app, chat, files);
+    void chat.offer.add(app, files);
   };
 
   // The picker is outside the form, where no key of its own can send the message.
@@ -186,6 +187,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
           ref={field}
           rows={1}
           dir="auto"
+          enterkeyhint={enterSends(app) ? 'send' : 'enter'}
           placeholder={t('composer-placeholder')}
           aria-label={t('composer-label', { name: chat.name.value })}
           aria-describedby={subject && SUBJECT_ID}
@@ -215,6 +217,13 @@ export function Composer({ app, chat }: Props): JSX.Element {
       </form>
     </div>
   );
+}
+
+/** Returns `true` for a text beside which an office program has put a picture of it. A copied picture has markup without words. */
+function isCopiedText(data: DataTransfer | null): boolean {
+  if (!data) return false;
+  const hasWords = /\S/.test(data.getData('text/html').replace(/<[^<>]*>/g, '')) && /\S/.test(data.getData('text/plain'));
+  return hasWords || data.types.includes('text/rtf');
 }
 
 /** Gives the focus to the newest message. Returns `false` if there is none. */

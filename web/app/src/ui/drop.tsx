@@ -4,7 +4,6 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { offerFiles } from '../model/offer.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 
@@ -20,7 +19,7 @@ export function DropZone({ app, chat }: { app: App; chat: Chat }): JSX.Element |
       if (event.type === 'dragleave') setDepth((former) => Math.max(0, former - 1));
       if (event.type !== 'drop') return;
       setDepth(0);
-      void offerFiles(app, chat, [...event.dataTransfer.files]);
+      void chat.offer.add(app, [...event.dataTransfer.files]);
     };
     const listening = new AbortController();
     for (const name of ['dragenter', 'dragover', 'dragleave', 'drop'] as const) addEventListener(name, follow, { signal: listening.signal });

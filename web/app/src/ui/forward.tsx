@@ -7,22 +7,18 @@ import { forward } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { lineOf } from '../model/items.js';
-import { listed } from '../model/list.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Avatar } from './parts.js';
-
-/** Chats that are offered at once. The field finds the others. */
-const OFFERED_MAX = 50;
+import { type Recipient, useRecipients } from './recipients.js';
 
 export function Forward({ app, from, item, close }: { app: App; from: Chat; item: MessageItem; close: () => void }): JSX.Element {
-  const [filter, setFilter] = useState('');
-  const [chosen, setChosen] = useState<readonly Chat[]>([]);
+  const { field, matching } = useRecipients(app);
+  const [chosen, setChosen] = useState<readonly Recipient[]>([]);
   const attempts = useAttempts();
-  const matching = listed(app.chats.value.values(), { filter, archived: false }).filter((chat) => chat.isWritable);
   // A chosen chat stays in sight, whatever is typed.
-  const offered = [...new Set([...matching.slice(0, OFFERED_MAX), ...chosen])];
+  const offered = [...new Map([...matching, ...chosen].map((one) => [one.key, one])).values()];
   const running = useRef<AbortController | undefined>(undefined);
   // However the dialog closes, also by a deletion of the message, it ends the forwarding that is under way.
   useLayoutEffect(() => () => running.current?.abort(), []);
@@ -30,7 +26,7 @@ export function Forward({ app, from, item, close }: { app: App; from: Chat; item
     running.current = new AbortController();
     const { signal } = running.current;
     try {
-      await forward(app, from, item, chosen, signal);
+      await forward(app, from, item, chosen.map(({ key }) => app.chatOf(key)), signal);
     } catch (error) {
       if (signal.aborted) return;
       throw error;
@@ -38,32 +34,24 @@ export function Forward({ app, from, item, close }: { app: App; from: Chat; item
       running.current = undefined;
     }
     close();
-    say(t('forward-done', { names: chosen.map(({ name }) => name.value).join(', ') }));
+    say(t('forward-done', { names: chosen.map(({ name }) => name).join(', ') }));
   };
   return (
     <FormDialog title={t('forward-title')} close={close}>
       <p class="dialog-subject" dir="auto">
         {lineOf(item, app.user)}
       </p>
-      <input
-        class="field"
-        type="search"
-        autofocus
-        placeholder={t('forward-search')}
-        aria-label={t('forward-search')}
-        value={filter}
-        onInput={(event) => setFilter(event.currentTarget.value)}
-      />
+      {field}
       <Form attempts={attempts} submit={submit} class="forward">
         <div class="pick-list">
           {offered.map((chat) => (
             <label key={chat.key} class="pick">
-              <Avatar name={chat.name.value} size="s" group={chat.isGroup} />
-              <span>{chat.name.value}</span>
+              <Avatar name={chat.name} size="s" group={chat.isGroup} />
+              <span>{chat.name}</span>
               <input
                 type="checkbox"
-                checked={chosen.includes(chat)}
-                onChange={(event) => setChosen(event.currentTarget.checked ? [...chosen, chat] : chosen.filter((other) => other !== chat))}
+                checked={chosen.some(({ key }) => key === chat.key)}
+                onChange={(event) => setChosen(event.currentTarget.checked ? [...chosen, chat] : chosen.filter(({ key }) => key !== chat.key))}
               />
             </label>
           ))}

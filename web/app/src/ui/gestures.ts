@@ -38,7 +38,7 @@ export function useGestures({ press, swipe }: Gestures): Handlers {
   };
   return {
     onPointerDown: ({ pointerType, target, currentTarget, clientX: x, clientY: y }) => {
-      if (pointerType === 'mouse' || (target as Element).closest('dialog, input')) return;
+      if (pointerType === 'mouse' || (target as Element).closest('dialog, input, video')) return;
       end(currentTarget);
       hasPressed.current = false;
       touch.current = { x, y, isSwipe: false };

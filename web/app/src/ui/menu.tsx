@@ -19,6 +19,7 @@ import { Confirm } from './forms.js';
 import { Forward } from './forward.js';
 import { Icon } from './icons.js';
 import { MessageInfo } from './message-info.js';
+import { useOverlay } from './overlay.js';
 import { Report } from './report.js';
 
 /** Pixels that the menu keeps from the edges of the window. */
@@ -53,6 +54,7 @@ interface Entry {
 export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
   const [view, setView] = useState(request.view);
   const dialog = useRef<HTMLDialogElement>(null);
+  useOverlay(close);
   const choose = (leadsTo: Entry['leadsTo']): void => {
     // Closing gives the focus back to the message, from where the next dialog or the field takes it.
     if (leadsTo !== 'emoji') dialog.current?.close();

@@ -66,22 +66,35 @@ export function Lines({ app, chat, lines = [] }: { app: App; chat: Chat; lines: 
   );
 }
 
+interface Before extends Pick<Place, 'day' | 'unread'> {
+  lines: readonly Line[] | undefined;
+}
+
+/** The lines that stand before an item. */
+export function Separators({ app, chat, item, day, unread, lines }: Pick<BubbleProps, 'app' | 'chat' | 'item'> & Before): JSX.Element {
+  return (
+    <>
+      {day && (
+        <div class="day" role="separator">
+          <span>{dayName(item.sent_at)}</span>
+        </div>
+      )}
+      {lines && <Lines app={app} chat={chat} lines={lines} />}
+      {unread && (
+        <div class="unread-line" role="separator">
+          <span>{t('chat-unread-line')}</span>
+        </div>
+      )}
+    </>
+  );
+}
+
 export const Row = memo(
-  function Row({ day, unread, lines, ...props }: BubbleProps & Place & { lines: readonly Line[] | undefined }): JSX.Element {
+  function Row({ day, unread, lines, ...props }: BubbleProps & Before): JSX.Element {
     const { app, chat, item } = props;
     return (
       <>
-        {day && (
-          <div class="day" role="separator">
-            <span>{dayName(item.sent_at)}</span>
-          </div>
-        )}
-        {lines && <Lines app={app} chat={chat} lines={lines} />}
-        {unread && (
-          <div class="unread-line" role="separator">
-            <span>{t('chat-unread-line')}</span>
-          </div>
-        )}
+        {!props.isTile && <Separators app={app} chat={chat} item={item} day={day} unread={unread} lines={lines} />}
         {item.type === 'notice' ? (
           <WebhookNotice app={app} chat={chat} item={item} />
         ) : isLine(item) ? (
@@ -97,7 +110,7 @@ export const Row = memo(
       </>
     );
   },
-  ['item', 'opens', 'closes', 'day', 'unread', 'lines', 'isFound', 'hasMenu', 'isTabStop'],
+  ['item', 'opens', 'closes', 'day', 'unread', 'lines', 'isFound', 'hasMenu', 'isTabStop', 'isTile'],
 );
 
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */

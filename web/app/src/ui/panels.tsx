@@ -6,6 +6,8 @@ import { setBlock } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import { displayName, renameMe } from '../model/directory.js';
 import { say } from '../model/voice.js';
+import { hasPointer } from '../model/attention.js';
+import { enterSends, letEnterSend } from '../model/enter-key.js';
 import { t } from '../model/words.js';
 import { BlockedPeople } from './blocks.js';
 import { Credentials } from './credentials.js';
@@ -41,7 +43,6 @@ export function Panels({ app }: { app: App }) {
 function Settings({ app, close }: { app: App; close: () => void }) {
   const [shown, setShown] = useState<Theme>(theme());
   const [privacy, setPrivacy] = useState<UserSettings>();
-  const preferences = app.preferences.value;
   useEffect(() => {
     void app.run(async () => setPrivacy(await app.iris.settings()));
   }, []);
@@ -58,7 +59,6 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           <strong>
             <PersonName user={app.user} />
           </strong>
-          <small>{app.session.device}</small>
           {app.session.isAccount && <OwnName user={app.user} />}
         </div>
       </div>
@@ -87,9 +87,9 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         <NotificationSettings app={app} />
         <Switch
           label={t('panels-enter-sends')}
-          hint={preferences.sendWithEnter ? t('panels-shift-enter-make-new') : t('panels-ctrl-and-enter-send')}
-          on={preferences.sendWithEnter}
-          set={(on) => void app.prefer({ sendWithEnter: on })}
+          hint={!hasPointer() ? t('panels-otherwise-new-line') : enterSends(app) ? t('panels-shift-enter-make-new') : t('panels-ctrl-and-enter-send')}
+          on={enterSends(app)}
+          set={(on) => void letEnterSend(app, on)}
         />
       </section>
       {privacy && (

@@ -1,4 +1,4 @@
-/** A picture in a message, and its large view. */
+/** A picture in a message. */
 
 import type { FileInfo } from '@iris/sdk';
 import type { JSX } from 'preact';
@@ -12,29 +12,30 @@ import { measure } from '../model/pictures.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { useAddress } from './blob-address.js';
-import { FormDialog } from './forms.js';
 import { Icon } from './icons.js';
 
 /** Bytes up to which a picture is downloaded as soon as it is on the screen. A larger one waits for a click. */
 const AUTOMATIC_BYTES_MAX = 8 * 2 ** 20;
-/** Pixels of the longer side in a message, and the least of the shorter one. */
+/** Pixels of the longer side in a message, and the least width. */
 const SIDE_MAX = 340;
-const SIDE_MIN = 120;
+const WIDTH_MIN = 120;
+/** Height in pixels below which the time would cover too much of a picture. */
+const FLAT_HEIGHT = 100;
 
 interface Props {
   app: App;
   chat: Chat;
   file: FileInfo;
-  save: () => void;
+  /** Opens the large view. */
+  open: () => void;
   /** Called with the reason if the file does not come, or is no picture. */
   failed: (reason: string) => void;
 }
 
-export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
+export function Picture({ app, chat, file, open, failed }: Props): JSX.Element {
   const frame = useRef<HTMLButtonElement>(null);
-  const [thumbnail, setThumbnail] = useState<Blob | undefined>(undefined);
+  const thumbnail = useThumbnail(app, file);
   const [whole, setWhole] = useState<Blob | undefined>(undefined);
-  const [isOpen, setOpen] = useState(false);
   const address = useAddress(whole ?? thumbnail);
   const done = progressOf(file);
 
@@ -51,8 +52,6 @@ export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
 
   // A file never changes, and `Attachment` makes a new component for another one.
   useEffect(() => {
-    const small = app.iris.files.thumbnail(file);
-    if (small) void measure(small).then((size) => size && setThumbnail(small));
     if (file.size > AUTOMATIC_BYTES_MAX || !frame.current) return undefined;
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
@@ -64,39 +63,45 @@ export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
   }, []);
 
   const clicked = (): void => {
-    if (whole) setOpen(true);
+    if (whole) open();
     else if (done === undefined) void load(true);
     else cancelDownload(file);
   };
   const label = whole ? 'files-open-picture' : done === undefined ? 'files-load-picture' : 'files-cancel-download';
+  const { style, isFlat } = frameOf(file);
   return (
-    <>
-      <button ref={frame} type="button" class={`picture${whole ? '' : ' is-preview'}`} style={frameOf(file)} aria-label={t(label, { name: file.name })} onClick={clicked}>
-        {address !== undefined && <img src={address} alt="" draggable={false} />}
-        {!whole && (
-          <span class="picture-state">
-            {done === undefined ? <Icon name="download" size={16} /> : <span class="spinner" aria-hidden="true" />}
-            {done ? t('files-progress', { done: sizeText(done), size: sizeText(file.size) }) : sizeText(file.size)}
-          </span>
-        )}
-      </button>
-      {isOpen && (
-        <FormDialog title={file.name} close={() => setOpen(false)}>
-          <img class="picture-large" src={address} alt={t('files-kind-picture')} />
-          <div class="dialog-buttons">
-            <button type="button" class="button button-quiet" onClick={save}>
-              <Icon name="download" /> {t('save')}
-            </button>
-          </div>
-        </FormDialog>
-      )}
-    </>
+    <button ref={frame} type="button" class={`picture${whole ? '' : ' is-preview'}${isFlat ? ' is-flat' : ''}`} style={style} aria-label={t(label, { name: file.name })} onClick={clicked}>
+      {address !== undefined && <img src={address} alt="" draggable={false} />}
+      {!whole && <LoadState file={file} icon="download" />}
+    </button>
   );
 }
 
-/** Returns the size of the frame. It is known before the picture comes, so that the chat does not jump. */
-function frameOf({ width = 1, height = 1 }: FileInfo): Record<string, string> {
-  const scale = Math.min(1, SIDE_MAX / Math.max(width, height));
-  const [across, down] = [width, height].map((side) => Math.max(SIDE_MIN, Math.round(side * scale)));
-  return { width: `${across}px`, aspectRatio: `${across} / ${down}` };
+/** The size of a file that has not come yet, or the progress of its download. `note` stands before the size. */
+export function LoadState({ file, icon, note }: { file: FileInfo; icon: string; note?: string | undefined }): JSX.Element {
+  const done = progressOf(file);
+  const size = sizeText(file.size);
+  return (
+    <span class="picture-state">
+      {done === undefined ? <Icon name={icon} size={16} /> : <span class="spinner" aria-hidden="true" />}
+      {done ? t('files-progress', { done: sizeText(done), size }) : [note, size].filter(Boolean).join(' · ')}
+    </span>
+  );
+}
+
+/** Returns the small picture of a file, once it is known to have few enough pixels. A file never changes. */
+export function useThumbnail(app: App, file: FileInfo): Blob | undefined {
+  const [thumbnail, setThumbnail] = useState<Blob | undefined>(undefined);
+  useEffect(() => {
+    const small = app.iris.files.thumbnail(file);
+    if (small) void measure(small).then((size) => size && setThumbnail(small));
+  }, []);
+  return thumbnail;
+}
+
+/** Returns the size of the frame. It is known before the picture comes, so that the chat does not jump. A tall picture shows its top. */
+export function frameOf({ width = 1, height = 1 }: FileInfo): { style: Record<string, string>; isFlat: boolean } {
+  const across = Math.max(WIDTH_MIN, Math.round(width * Math.min(1, SIDE_MAX / Math.max(width, height))));
+  const down = Math.min(SIDE_MAX, Math.ceil((across * height) / width));
+  return { style: { '--width': `${across}px`, '--ratio': `${across} / ${down}` }, isFlat: down < FLAT_HEIGHT };
 }

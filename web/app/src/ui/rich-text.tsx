@@ -4,14 +4,12 @@ import type { MessageItem, Piece } from '@iris/sdk';
 import type { ComponentChild, JSX } from 'preact';
 import { copy } from '../model/actions.js';
 import { displayName } from '../model/directory.js';
-import { partsOf } from '../model/links.js';
+import { drawable } from '../model/hidden.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 
-/** A text with more pieces is shown as it was typed, so that one message cannot fill the page with elements. */
-const PIECES_MAX = 400;
-/** The most links of a piece. The rest of it is text. */
-const LINK_PARTS_MAX = 200;
+/** A letter of a script that runs from right to left. */
+const RIGHT_TO_LEFT = /[\u05d0-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u200D\p{Extended_Pictographic})*){1,3}$/u;
 
@@ -25,22 +23,26 @@ interface Props {
 export function RichText({ item, me, tabIndex }: Props): JSX.Element {
   const { text, pieces } = item;
   if (EMOJI_ONLY.test(text.trim()) && !item.reply_to && !item.file) return <span class="bubble-emoji">{text.trim()}</span>;
-  if (pieces.length > PIECES_MAX) return <PlainText text={text} />;
   const draw = (piece: Piece): ComponentChild => (piece.block ? <CodeBlock code={piece.text} tabIndex={tabIndex} /> : styled(piece, me));
   return (
-    <div class="bubble-text" dir="auto">
+    <div class={classOf(text)} dir="auto">
       {runsOf(pieces.map(withoutBreakAfterBlock)).map((run) => (run[0]?.quote ? <blockquote>{run.map(draw)}</blockquote> : run.map(draw)))}
     </div>
   );
 }
 
-/** A text with its markers. Only its links are more than text. */
-export function PlainText({ text }: { text: string }): JSX.Element {
+/** A text with its markers. `pieces` has the same text, cut at its links. */
+export function PlainText({ text, pieces = [{ text }] }: { text: string; pieces?: readonly Piece[] | undefined }): JSX.Element {
   return (
-    <div class="bubble-text" dir="auto">
-      {withLinks(text)}
+    <div class={classOf(text)} dir="auto">
+      {pieces.map((piece) => styled(piece, ''))}
     </div>
   );
+}
+
+/** A text is inline, so that its time fits beside it. But only in a block does a line begin at the right edge. */
+function classOf(text: string): string {
+  return RIGHT_TO_LEFT.test(text) ? 'bubble-text is-block' : 'bubble-text';
 }
 
 /** A block of code or a quotation ends its line, so the line break behind it would be an empty line. */
@@ -61,8 +63,17 @@ function runsOf(pieces: readonly Piece[]): Piece[][] {
   return runs;
 }
 
-function styled({ text, bold, italic, strike, code, mention }: Piece, me: string): ComponentChild {
-  let drawn: ComponentChild = code ? <code>{text}</code> : withLinks(text);
+function styled(piece: Piece, me: string): ComponentChild {
+  const { bold, italic, strike, code, mention, link } = piece;
+  const text = drawable(piece.text);
+  let drawn: ComponentChild = code ? <code>{text}</code> : text;
+  if (link !== undefined) {
+    drawn = (
+      <a href={link} target="_blank" rel="noopener noreferrer" dir="ltr">
+        {text}
+      </a>
+    );
+  }
   if (mention !== undefined) {
     drawn = (
       <bdi class={`mention${mention === me ? ' is-me' : ''}`} title={`@${mention}`}>
@@ -75,22 +86,10 @@ function styled({ text, bold, italic, strike, code, mention }: Piece, me: string
   return bold ? <strong>{drawn}</strong> : drawn;
 }
 
-function withLinks(text: string): ComponentChild[] {
-  return partsOf(text).map((part, at) =>
-    part.isLink && at < LINK_PARTS_MAX ? (
-      <a href={part.text} target="_blank" rel="noopener noreferrer">
-        {part.text}
-      </a>
-    ) : (
-      part.text
-    ),
-  );
-}
-
 function CodeBlock({ code, tabIndex }: { code: string; tabIndex: number }): JSX.Element {
   return (
     <div class="code-block">
-      <pre dir="ltr">{code}</pre>
+      <pre dir="ltr">{drawable(code)}</pre>
       <button type="button" aria-label={t('message-copy-code')} title={t('message-copy-code')} tabIndex={tabIndex} onClick={() => copy(code)}>
         <Icon name="copy" size={16} />
       </button>

@@ -1,6 +1,6 @@
 /** The search in messages: a bar that steps through the hits in one chat, and a list of the hits in all chats. */
 
-import type { Hit, With } from '@iris/sdk';
+import type { Hit } from '@iris/sdk';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
@@ -17,18 +17,17 @@ import { useHighlight } from './highlight.js';
 import { Icon } from './icons.js';
 import { Avatar, IconButton } from './parts.js';
 
-/** Returns the results so far, or `undefined` for an empty text. Without a chat, all chats are searched. */
-export function useSearch(app: App, text: string, chat?: Chat): Results | undefined {
-  const [current, setCurrent] = useState<{ text: string; search: Search }>();
+/** Returns the results so far, or `undefined` for an empty text. Without a chat, all chats are searched. `from` limits it to one author. */
+export function useSearch(app: App, text: string, chat?: Chat, from?: string): Results | undefined {
+  const [current, setCurrent] = useState<{ text: string; chat: Chat | undefined; from: string | undefined; search: Search }>();
   useEffect(() => {
     if (text === '') return setCurrent(undefined);
-    const place: With | undefined = chat?.with;
-    const search = new Search(app.iris, text, place, (error) => say(explain(error)));
-    setCurrent({ text, search });
+    const search = new Search(app.iris, text, { place: chat?.with, from }, (error) => say(explain(error)));
+    setCurrent({ text, chat, from, search });
     return () => search.close();
-  }, [app, chat, text]);
+  }, [app, chat, from, text]);
   if (text === '') return undefined;
-  return current?.text === text ? current.search.results.value : { hits: [], isRunning: true, since: null };
+  return current?.text === text && current.chat === chat && current.from === from ? current.search.results.value : { hits: [], isRunning: true, since: null };
 }
 
 /** Returns a sentence on what the search has left out, or an empty text. */
@@ -110,7 +109,7 @@ export function Hits({ app, text, results, hasChats }: { app: App; text: string;
 function HitRow({ app, hit, text }: { app: App; hit: Hit; text: string }): JSX.Element {
   const { item } = hit;
   const chat = app.chatAt(hit);
-  const { before, match, after } = excerptOf(lineOf(item, app.user), text);
+  const excerpt = excerptOf(lineOf(item, app.user), text);
   const open = ({ detail }: MouseEvent): void => {
     app.openChat(chat);
     // A click that the keyboard has made counts no presses.
@@ -127,11 +126,7 @@ function HitRow({ app, hit, text }: { app: App; hit: Hit; text: string }): JSX.E
           </span>
           <span class="hit-text">
             {(chat.isGroup || item.from === app.user) && `${item.from === app.user ? t('message-you') : displayName(item.from)}: `}
-            <bdi>
-              {before}
-              {match && <mark>{match}</mark>}
-              {after}
-            </bdi>
+            <bdi>{excerpt.map((part) => (part.isMatch ? <mark key={part}>{part.text}</mark> : part.text))}</bdi>
           </span>
         </span>
       </button>

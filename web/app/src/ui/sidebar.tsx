@@ -1,6 +1,6 @@
 /** The list of chats. */
 
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
@@ -14,7 +14,9 @@ import { isBeforeNewKeys, isClosed } from '../model/past.js';
 import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { BusyBanner } from './busy.js';
+import { CatchingUp } from './catching-up.js';
 import { Icon, Logo, Ticks } from './icons.js';
+import { FoundColleagues, type Narrowing, SearchField, SearchFilters, useFurtherColleagues } from './list-search.js';
 import { MoveOffer } from './moved.js';
 import { NewDeviceNotice } from './new-device.js';
 import { NotificationOffer } from './notifications.js';
@@ -28,10 +30,13 @@ export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
   const chats = app.list.value;
   const typed = app.filter.value.trim();
-  const results = useSearch(app, typed);
+  const [narrowing, narrow] = useState<Narrowing>({});
+  useEffect(() => narrow({}), [typed === '']);
+  const results = useSearch(app, typed, narrowing.chat, narrowing.from);
+  const colleagues = useFurtherColleagues(typed, chats);
   const move = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step === undefined) return;
+    if (step === undefined || event.target instanceof HTMLSelectElement) return;
     const rows = [...(list.current?.querySelectorAll<HTMLElement>('.chat-row, .hit') ?? [])];
     const at = rows.indexOf(document.activeElement as HTMLElement);
     rows[at < 0 ? 0 : at + step]?.focus();
@@ -46,19 +51,10 @@ export function Sidebar({ app }: { app: App }) {
         <IconButton icon="settings" label={t('list-settings')} onClick={() => (app.panel.value = 'settings')} />
         <IconButton icon="compose" label={t('list-new-chat')} class="accent" onClick={() => (app.dialog.value = 'newChat')} />
       </header>
-      <label class="search">
-        <Icon name="search" size={17} />
-        <input
-          type="search"
-          placeholder={t('list-search')}
-          aria-label={t('list-search-label')}
-          autocomplete="off"
-          spellcheck={false}
-          value={app.filter.value}
-          onInput={(event) => (app.filter.value = event.currentTarget.value)}
-        />
-      </label>
+      <SearchField app={app} openFirst={() => list.current?.querySelector<HTMLElement>('.chat-row, .hit')?.click()} />
+      {results && <SearchFilters app={app} narrowing={narrowing} narrow={narrow} />}
       <Banner app={app} />
+      <CatchingUp app={app} />
       {!app.open.value && <BusyBanner app={app} />}
       <NewDeviceNotice app={app} />
       <MoveOffer app={app} />
@@ -74,7 +70,8 @@ export function Sidebar({ app }: { app: App }) {
             ))}
           </div>
         )}
-        {results ? <Hits app={app} text={typed} results={results} hasChats={chats.length > 0} /> : chats.length === 0 && <Nothing app={app} />}
+        <FoundColleagues users={colleagues} open={(user) => choose(app, app.chatWith(user))} />
+        {results ? <Hits app={app} text={typed} results={results} hasChats={chats.length + colleagues.length > 0} /> : chats.length === 0 && <Nothing app={app} />}
       </div>
       {(app.hasArchived.value || app.showArchived.value) && (
         <button type="button" class="archive-link" onClick={() => (app.showArchived.value = !app.showArchived.value)}>
@@ -85,6 +82,12 @@ export function Sidebar({ app }: { app: App }) {
       <ConsoleLink app={app} />
     </nav>
   );
+}
+
+/** Opens a chat, and ends the search that has led to it. A found message leaves the search open, for the next hit. */
+function choose(app: App, chat: Chat): void {
+  app.openChat(chat);
+  app.filter.value = '';
 }
 
 /** Says when there is no connection, or this device has no keys yet. */
@@ -119,7 +122,7 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
         type="button"
         class={`chat-row${isOpen ? ' is-open' : ''}${unread > 0 ? ' has-unread' : ''}`}
         aria-current={isOpen ? 'true' : undefined}
-        onClick={() => app.openChat(chat)}
+        onClick={() => choose(app, chat)}
       >
         <Avatar name={name} group={chat.isGroup} online={chat.online.value} />
         <span class="chat-row-text">
@@ -150,10 +153,10 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
 
 function Preview({ app, chat }: { app: App; chat: Chat }) {
   if (chat.typing.value.size > 0) return <span class="chat-row-preview is-typing">{t('chat-typing')}</span>;
-  if (chat.draft.value !== '' && app.open.value !== chat) {
+  if (chat.hasDraft && app.open.value !== chat) {
     return (
       <span class="chat-row-preview">
-        <em>{t('list-draft')}</em> {chat.draft.value}
+        <em>{t('list-draft')}</em> {chat.edit.value?.text ?? (chat.draft.value || chat.offer.files.value[0]?.file.name)}
       </span>
     );
   }

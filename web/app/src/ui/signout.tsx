@@ -6,7 +6,7 @@ import { Dialog } from './parts.js';
 import { rich } from './rich.js';
 
 export function SignOut({ app, close }: { app: App; close: () => void }) {
-  const { unsent, keys } = app;
+  const { unsent, unfinished, keys } = app;
   const way = app.recovery.way.value;
   const lacksKey = keys.isReady.value && way === 'none';
   return (
@@ -28,6 +28,7 @@ export function SignOut({ app, close }: { app: App; close: () => void }) {
             {t('signout-one-message-messages-not', { count: unsent, user: app.user })}
           </p>
         )}
+        {unfinished.length > 0 && <p>{t('signout-drafts', { names: unfinished.map(({ name }) => name.value).join(', ') })}</p>}
       </div>
       <div class="dialog-buttons">
         {lacksKey && (

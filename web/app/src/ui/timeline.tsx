@@ -1,8 +1,9 @@
 /** The messages of a chat. The page holds a window of them, so it has as many elements for 100,000 messages as for 200. */
 
 import type { Item } from '@iris/sdk';
-import type { JSX, TargetedKeyboardEvent } from 'preact';
+import { Fragment, type JSX, type TargetedKeyboardEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { isPicture, runsOf } from '../model/albums.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName, isUnlisted } from '../model/directory.js';
@@ -15,12 +16,14 @@ import { isMessage } from '../model/outbox.js';
 import { closedCount, isClosed } from '../model/past.js';
 import { lookAtMarks } from '../model/receipts.js';
 import { t } from '../model/words.js';
+import { Album } from './album.js';
 import { focusField } from './composer.js';
 import { Menu, type MenuRequest } from './menu.js';
-import { Lines, LostByServer, placeOf, Refused, Row } from './messages.js';
+import { Lines, LostByServer, placeOf, Refused, Row, Separators } from './messages.js';
 import { IconButton } from './parts.js';
 import { rich } from './rich.js';
 import { useScrolling } from './scrolling.js';
+import { Viewer } from './viewer.js';
 import { Wait } from './wait.js';
 
 interface Props {
@@ -47,20 +50,28 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const lastClosed = items[closed - 1];
   // One line may be about to stand for such items, so they do not show for a moment first.
   const isHeldBack = (item: (typeof items)[number]): boolean => isClosed(item) && chat.awaitsKeyChanges.value;
-  const rows = items.map((item, at) => at >= closed && !isHeldBack(item) && (
-    <Row
-      key={item.key}
-      app={app}
-      chat={chat}
-      item={item}
-      {...placeOf(items, at, firstUnread)}
-      lines={lines.get(at)}
-      isFound={item.key === found}
-      hasMenu={item.key === menu?.key}
-      isTabStop={item === tabStop}
-      openMenu={setMenu}
-    />
-  ));
+  const places = items.map((_, at) => placeOf(items, at, firstUnread));
+  const rowAt = (at: number, isTile: boolean) => {
+    const item = items[at];
+    const place = places[at];
+    if (!item || !place || at < closed || isHeldBack(item)) return false;
+    const states = { isFound: item.key === found, hasMenu: item.key === menu?.key, isTabStop: item === tabStop, isTile };
+    return <Row key={item.key} app={app} chat={chat} item={item} {...place} lines={lines.get(at)} {...states} openMenu={setMenu} />;
+  };
+  const isApart = (at: number): boolean => at <= closed || places[at]?.opens !== false || lines.has(at) || chat.folds(items[at]?.from ?? '');
+  const rows = runsOf(items, isApart).map(([at = 0, ...others]) => {
+    const first = items[at];
+    const place = places[at];
+    if (others.length === 0 || !place || !isPicture(first)) return rowAt(at, false);
+    return (
+      <Fragment key={`album ${first.key}`}>
+        <Separators app={app} chat={chat} item={first} {...place} lines={lines.get(at)} />
+        <Album app={app} chat={chat} first={first} opens={place.opens}>
+          {[at, ...others].map((index) => rowAt(index, true))}
+        </Album>
+      </Fragment>
+    );
+  });
   const subject = menu && timeline.find(menu.key);
 
   return (
@@ -92,6 +103,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
           <IconButton icon="down" label={t('chat-to-newest')} onClick={() => app.toEnd(chat)} />
         </div>
       )}
+      <Viewer app={app} chat={chat} />
       {menu && subject?.type === 'message' && <Menu key={menu.key} app={app} chat={chat} item={subject} request={menu} close={() => setMenu(undefined)} />}
     </div>
   );

@@ -1,7 +1,6 @@
 /** Voice notes: the button and the bar that record one, and the player. */
 
 import type { FileInfo } from '@iris/sdk';
-import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
@@ -15,24 +14,17 @@ import { t } from '../model/words.js';
 import { useAddress } from './blob-address.js';
 import { Icon } from './icons.js';
 import { IconButton } from './parts.js';
+import { playAlone } from './playing.js';
 
 interface Props {
   app: App;
   chat: Chat;
 }
 
-/** The recording of each chat that is neither sent nor discarded. It outlasts a look at another chat. */
-const recordings = signal<ReadonlyMap<Chat, Recording>>(new Map());
-
-function keep(chat: Chat, recording: Recording | undefined): void {
-  const others = [...recordings.value].filter(([other]) => other !== chat);
-  recordings.value = new Map(recording ? [...others, [chat, recording]] : others);
-}
-
 export function VoiceButton({ app, chat }: Props): JSX.Element {
   const button = useRef<HTMLButtonElement>(null);
   const isAsking = useRef(false);
-  const recording = recordings.value.get(chat);
+  const recording = chat.recording.value;
   const start = async (): Promise<void> => {
     if (isAsking.current) return;
     isAsking.current = true;
@@ -40,9 +32,11 @@ export function VoiceButton({ app, chat }: Props): JSX.Element {
     isAsking.current = false;
     // The microphone is never on without the bar that shows it.
     if (started && (app.open.value !== chat || !button.current)) await started.stop();
-    else if (started) keep(chat, started);
+    else if (started) chat.recording.value = started;
   };
-  const end = (): void => keep(chat, undefined);
+  const end = (): void => {
+    chat.recording.value = undefined;
+  };
   // The field is hidden behind the bar, and can take the focus only when that is gone.
   const wasRecording = useRef(false);
   useLayoutEffect(() => {
@@ -104,9 +98,6 @@ function RecordingBar({ app, chat, recording, end }: Props & { recording: Record
   );
 }
 
-/** The player that has started last. Only one sounds at a time. */
-let lastStarted: HTMLAudioElement | undefined;
-
 /** `failed` is called with the reason if the file does not come, or the browser cannot play it. */
 export function VoicePlayer({ app, chat, file, failed }: Props & { file: FileInfo; failed: (reason: string) => void }): JSX.Element {
   const audio = useRef<HTMLAudioElement>(null);
@@ -125,8 +116,7 @@ export function VoicePlayer({ app, chat, file, failed }: Props & { file: FileInf
     else audio.current.play().catch(() => undefined);
   };
   const started = ({ currentTarget }: { currentTarget: HTMLAudioElement }): void => {
-    if (lastStarted !== currentTarget) lastStarted?.pause();
-    lastStarted = currentTarget;
+    playAlone(currentTarget);
     setPlaying(true);
   };
   const seek = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {

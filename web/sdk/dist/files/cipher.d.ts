@@ -15,7 +15,7 @@ export declare function seal(blob: Blob, name: string, put: PutPart): Promise<Se
  *
  * @throws `file_damaged` otherwise.
  */
-export declare function open(file: FileInfo, partOf: (part: number, parts: number) => Promise<Uint8Array>): Promise<Blob>;
+export declare function open(file: FileInfo, partOf: (part: number) => Promise<Uint8Array>): Promise<Blob>;
 /** Returns the number of a file's encrypted parts. */
 export declare function countParts(file: FileInfo): number;
 /** Returns the bytes as a picture, or undefined unless they are JPEG, PNG, WebP or GIF. */

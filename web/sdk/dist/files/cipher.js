@@ -36,7 +36,7 @@ export async function open(file, partOf) {
         const plain = [];
         let type;
         for (let part = 0; part < parts; part += 1) {
-            const sealed = await partOf(part, parts);
+            const sealed = await partOf(part);
             const bytes = failingAs('file_damaged', () => opener.open(sealed));
             type ??= safeMediaType(bytes, file.type);
             // A browser can move blobs to its disk.

@@ -1,6 +1,7 @@
 /** Files on the server, over HTTP. A request is repeated until it has a definite answer. */
 import { IrisError } from '../error.js';
-import { FILE_REQUEST_MS_MAX, FILE_REQUESTS_MAX, FILE_RETRY_MS_MAX, FILE_RETRY_MS_MIN } from '../limits.js';
+import { FILE_PROGRESS_MS_MIN, FILE_REQUESTS_MAX, FILE_RETRY_MS_MAX, FILE_RETRY_MS_MIN } from '../limits.js';
+import { request } from './request.js';
 export class Remote {
     #base;
     #fetch;
@@ -13,19 +14,20 @@ export class Remote {
     }
     /** Returns the numbers of the parts that the server has. */
     async parts(exchange) {
-        const bytes = await this.#request(exchange, '', { method: 'GET' });
+        const bytes = await this.#request(exchange, '', { body: undefined, progress: () => undefined });
         return JSON.parse(new TextDecoder().decode(bytes)).parts;
     }
-    async put(exchange, part, bytes) {
-        await this.#request(exchange, `/${part}`, { method: 'PUT', body: bytes });
+    /** `progress` is called now and then with the bytes of the part that have gone. */
+    async put(exchange, part, bytes, progress) {
+        await this.#request(exchange, `/${part}`, { body: bytes, progress: spaced(progress) });
     }
-    get(exchange, part) {
-        return this.#request(exchange, `/${part}`, { method: 'GET' });
+    get(exchange, part, progress) {
+        return this.#request(exchange, `/${part}`, { body: undefined, progress: spaced(progress) });
     }
-    async #request(exchange, path, request) {
+    async #request(exchange, path, load) {
         for (let pause = FILE_RETRY_MS_MIN;; pause = Math.min(2 * pause, FILE_RETRY_MS_MAX)) {
             try {
-                return await unless(exchange.signal, () => this.#inTurn(() => this.#attempt(exchange, path, request)));
+                return await unless(exchange.signal, () => this.#inTurn(() => this.#attempt(exchange, path, load)));
             }
             catch (error) {
                 if (exchange.signal.aborted)
@@ -38,25 +40,15 @@ export class Remote {
             }
         }
     }
-    async #attempt(exchange, path, request) {
-        exchange.ticket ??= await unless(exchange.signal, () => exchange.askTicket());
-        const url = new URL(`/files/${exchange.id}${path}`, new URL(this.#base, globalThis.location?.href)).href.replace(/^ws/, 'http');
-        const attempt = new AbortController();
-        const timer = setTimeout(() => attempt.abort(), FILE_REQUEST_MS_MAX);
-        const headers = { Authorization: `Bearer ${exchange.ticket}` };
-        const exchangeBytes = async () => {
-            const response = await this.#fetch(url, { ...request, headers, signal: attempt.signal, credentials: 'omit', redirect: 'error' });
-            if (!response.ok)
-                throw await refusalOf(response);
-            return new Uint8Array(await response.arrayBuffer());
-        };
-        try {
-            return await unless(exchange.signal, exchangeBytes);
-        }
-        finally {
-            clearTimeout(timer);
-            attempt.abort();
-        }
+    async #attempt(exchange, path, load) {
+        const { id, signal } = exchange;
+        exchange.ticket ??= await unless(signal, () => exchange.askTicket());
+        const { ticket } = exchange;
+        const url = new URL(`/files/${id}${path}`, new URL(this.#base, globalThis.location?.href)).href.replace(/^ws/, 'http');
+        const response = await unless(signal, () => request({ ...load, url, ticket, signal }, this.#fetch));
+        if (!response.ok)
+            throw await refusalOf(response);
+        return new Uint8Array(await response.arrayBuffer());
     }
     /** Runs requests in the order of their arrival, so that a small file waits for single parts of a large one, not for all. */
     async #inTurn(work) {
@@ -75,6 +67,16 @@ export class Remote {
                 this.#running -= 1;
         }
     }
+}
+/** Returns a function that passes a report on if the one before, or the start, is long enough ago. */
+function spaced(progress) {
+    let last = performance.now();
+    return (bytes) => {
+        if (performance.now() < last + FILE_PROGRESS_MS_MIN)
+            return;
+        last = performance.now();
+        progress(bytes);
+    };
 }
 async function refusalOf(response) {
     const { status, headers } = response;

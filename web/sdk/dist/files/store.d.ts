@@ -15,6 +15,7 @@ export interface Upload extends Sealed {
     message: {
         text?: string;
         reply_to?: MessagePointer;
+        forwarded?: boolean;
         ref?: unknown;
     };
     /** Later uploads have greater numbers. */

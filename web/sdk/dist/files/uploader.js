@@ -1,6 +1,6 @@
 /** Sends stored uploads to the server, and then their messages to the outbox. It runs in the tab that leads. */
 import { asIrisError, IrisError } from '../error.js';
-import { UPLOAD_ROUNDS_MAX } from '../limits.js';
+import { FILE_PART_BYTES, UPLOAD_ROUNDS_MAX } from '../limits.js';
 /** The files of one conversation go one after the other, so that their messages keep their order. */
 export class Uploader {
     #options;
@@ -114,7 +114,7 @@ export class Uploader {
     /** Resolves when the server lists all parts. */
     async #sendParts(task, signal) {
         const { store, remote, askTicket } = this.#options;
-        const { file, parts } = task.upload;
+        const { file, parts, sealedSize } = task.upload;
         const exchange = { id: file.id, signal, askTicket: () => askTicket(task.upload), waits: () => this.#update(task, { state: 'waiting' }) };
         for (let round = 0; round < UPLOAD_ROUNDS_MAX; round += 1) {
             // A ticket outlives an upload that the server drops. A new one begins the upload again in that case.
@@ -124,11 +124,13 @@ export class Uploader {
             if (missing.length === 0)
                 return;
             for (const [at, part] of missing.entries()) {
-                this.#update(task, { state: 'running', done: Math.floor((file.size * (parts - missing.length + at)) / parts) });
+                const before = (parts - missing.length + at) * FILE_PART_BYTES;
+                const progress = (bytes) => this.#update(task, { state: 'running', done: Math.floor(file.size * Math.min(1, (before + bytes) / sealedSize)) });
+                progress(0);
                 const bytes = await store.part(file.id, part);
                 if (!bytes)
                     throw new IrisError('file_damaged', 'the browser has lost a part of the file: cancel it, and send it again');
-                await remote.put(exchange, part, bytes);
+                await remote.put(exchange, part, bytes, progress);
             }
         }
         throw new IrisError('unavailable', 'the server does not keep the parts of the file: resume the upload later');

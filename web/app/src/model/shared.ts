@@ -1,0 +1,20 @@
+/** What another app has shared with Iris, on its way from the service worker to the page. Nothing here needs a window. */
+
+/** The path to which the system posts it, as the manifest says, and the fragment of the page that then opens. */
+export const SHARE_PATH = '/share';
+export const SHARED_FRAGMENT = '#shared';
+/** The message with which that page asks for it. */
+export const TAKE_SHARED = 'take shared';
+
+export interface Shared {
+  text: string;
+  files: File[];
+}
+
+/** Reads the form that the system posts. Apps put an address into any of its three texts, and often into two. */
+export function sharedOf(form: FormData): Shared {
+  const texts = ['title', 'text', 'url'].map((name) => form.get(name)).flatMap((value) => (typeof value === 'string' ? value.trim() : []));
+  const distinct = [...new Set(texts)].filter((text, _, all) => text !== '' && !all.some((other) => other !== text && other.includes(text)));
+  const files = form.getAll('files').filter((file): file is File => file instanceof File && file.name !== '');
+  return { text: distinct.join('\n'), files };
+}

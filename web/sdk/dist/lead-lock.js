@@ -1,0 +1,63 @@
+/**
+ * The Web Lock of the tab that leads.
+ *
+ * A phone freezes a hidden tab together with its lock. So a visible tab that waits asks the leader for a sign of life, and takes the
+ * lock away if none comes. That is safe, because the database refuses the writes of a former leader.
+ */
+import { LEADER_CHECK_MS, LEADER_CHECKS_MAX } from './limits.js';
+export class LeadLock {
+    /** `true` if this tab has taken its lock away from another. */
+    isStolen = false;
+    #options;
+    /** Questions since the last sign of life. They are counted, because a tab that was busy itself has not listened. */
+    #unanswered = 0;
+    constructor(options) {
+        this.#options = options;
+    }
+    /** Takes a sign of life of the leader. */
+    heard() {
+        this.#unanswered = 0;
+    }
+    /** Waits for the lock, and holds it while `lead` runs. Rejects if the tab is closed before that. */
+    async hold(lead) {
+        const { locks, name, leaving, lost } = this.#options;
+        const waiting = new AbortController();
+        const giveUp = () => waiting.abort();
+        const checks = globalThis.document && setInterval(() => this.#isSilent() && giveUp(), LEADER_CHECK_MS);
+        leaving.addEventListener('abort', giveUp);
+        let leading;
+        const begin = () => {
+            clearInterval(checks);
+            leading = lead();
+            return leading;
+        };
+        const steal = (error) => {
+            if (leading || leaving.aborted || !waiting.signal.aborted)
+                throw error;
+            this.isStolen = true;
+            return locks.request(name, { steal: true }, begin);
+        };
+        this.isStolen = false;
+        this.heard();
+        try {
+            return await locks.request(name, { signal: waiting.signal }, begin).catch(steal);
+        }
+        catch (error) {
+            if (!leading)
+                throw error;
+            lost();
+            return await leading;
+        }
+        finally {
+            clearInterval(checks);
+            leaving.removeEventListener('abort', giveUp);
+        }
+    }
+    /** Asks once more, and returns `true` if too many questions have had no answer. */
+    #isSilent() {
+        this.#unanswered = document.visibilityState === 'visible' ? this.#unanswered + 1 : 0;
+        if (this.#unanswered > 0)
+            this.#options.ask();
+        return this.#unanswered > LEADER_CHECKS_MAX;
+    }
+}
