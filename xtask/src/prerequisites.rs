@@ -41,11 +41,15 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];
 
-/// Further programs for `--full`: libFuzzer is compiled with `g++`, the web client runs in a second browser, valgrind
+/// Further programs for `--full`: libFuzzer is compiled with `g++`, the web client runs in two more browsers, valgrind
 /// counts instructions, and the Python package is installed into a virtual environment.
 const FULL_PROGRAMS: &[(&str, &str, &str)] = &[
     ("g++", "--version", "g++"),
     ("firefox-esr", "--version", "firefox-esr"),
+    ("ls", "/usr/bin/WebKitWebDriver", "webkit2gtk-driver"),
+    ("ls", "/usr/bin/xvfb-run", "xvfb"),
+    ("ls", "/usr/bin/xauth", "xauth"),
+    ("ls", "/usr/bin/dbus-launch", "dbus-x11"),
     ("valgrind", "--version", "valgrind"),
     ("python3", "-cimport ensurepip", "python3-venv"),
 ];

@@ -92,6 +92,7 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "openapi descriptions", from: Full, work: Fixed(openapi::run, &[IRIS, Data]) },
             Step { name: "a week in browsers", from: Full, work: InParts(web_tests::week) },
             Step { name: "firefox", from: Full, work: InParts(web_tests::firefox) },
+            Step { name: "webkit", from: Full, work: InParts(web_tests::webkit) },
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts, SCENARIOS) },
             Step { name: "moves between regions", from: Full, work: Fixed(soak::moves, SCENARIOS) },
             Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak, SCENARIOS) },

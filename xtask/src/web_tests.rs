@@ -1,5 +1,5 @@
 //! Runs the tests in `web/tests/` against a real server: those of the SDK in Node, and those of the web client in
-//! Chromium and Firefox without a window.
+//! Chromium, Firefox and `WebKitGTK`.
 
 use std::fs;
 use std::path::Path;
@@ -22,6 +22,8 @@ const BROWSER_TEST: &str = ".browser.test.mjs";
 const VECTORS: &str = "vectors.test.mjs";
 /// Test of the web client in Firefox. Only a full run has it.
 const FIREFOX: &str = "firefox.test.mjs";
+/// Test of the web client in `WebKitGTK`. Only a full run has it.
+const WEBKIT: &str = "webkit.test.mjs";
 /// Browser test that lives a week with nine people. It is a step of its own in a full run.
 const WEEK: &str = "week.browser.test.mjs";
 /// Browser tests that run without `--full`: each file with a part of their names. `.` stands for all.
@@ -31,6 +33,8 @@ const STANDARD: &[(&str, &str)] = &[
     ("chatting.browser.test.mjs", "people reply, react, edit and delete"),
     ("files.browser.test.mjs", "a turned photo arrives upright"),
     ("files.browser.test.mjs", "a file that is not drawn again"),
+    ("viewer.browser.test.mjs", "photos form an album"),
+    ("phone.browser.test.mjs", "a draft keeps its quote"),
     ("habits.browser.test.mjs", "a chat follows the keyboard"),
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),
@@ -77,7 +81,8 @@ enum Store {
 /// Tests the SDK in Node.
 pub(crate) fn sdk(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
     let mut files = files_ending(root, TEST)?;
-    files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS && file != FIREFOX);
+    files
+        .retain(|file| !file.ends_with(BROWSER_TEST) && ![VECTORS, FIREFOX, WEBKIT].contains(&file.as_str()));
     Tests { root, tier: Tier::Standard, record, store: Store::IndexedDb }.run_whole(&files)
 }
 
@@ -113,6 +118,16 @@ pub(crate) fn firefox(root: &Path, _: Tier, record: &Record) -> Result<Outcome> 
         return Ok(Outcome::Skipped("sudo apt-get install --yes firefox-esr".to_owned()));
     }
     Tests { root, tier: Tier::Full, record, store: Store::IndexedDb }.run_whole(&[FIREFOX])
+}
+
+/// Tests the web client in Debian's `WebKitGTK`.
+pub(crate) fn webkit(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    if !Path::new("/usr/bin/WebKitWebDriver").exists() {
+        return Ok(Outcome::Skipped(
+            "sudo apt-get install --yes webkit2gtk-driver xvfb xauth dbus-x11".to_owned(),
+        ));
+    }
+    Tests { root, tier: Tier::Full, record, store: Store::IndexedDb }.run_whole(&[WEBKIT])
 }
 
 /// Returns the sorted names of the files in [`FOLDER`] that have this ending.
