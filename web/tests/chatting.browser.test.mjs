@@ -122,7 +122,8 @@ test('formatted, quoted, edited and found texts are never markup, and cause no r
     '![bait](/bait.png) [label](javascript:alert(1))': '![bait](/bait.png) [label](javascript:alert(1))',
     '# <style>@import "/bait";</style> &lt;b&gt;': '# <style>@import "/bait";</style> &lt;b&gt;',
     [`\`\`\`html\n${code}\n\`\`\``]: code,
-    [`${'*a* '.repeat(2_000)}end`]: `${'*a* '.repeat(2_000)}end`,
+    // After 200 styles, the rest stays as it was typed.
+    [`${'*a* '.repeat(2_000)}end`]: `${'a '.repeat(200)}${'*a* '.repeat(1_800)}end`,
   };
   for (const typed of Object.keys(shownByTyped)) await say(carol, typed);
   await waitForText(dave, 'a* end');
@@ -289,7 +290,7 @@ test('the search finds an old message and leads there, and stored chats are read
   await server.kill();
   t.after(() => server.start());
   await page.getByLabel('Search in this chat').click();
-  await page.keyboard.type('message 30');
+  await page.keyboard.type('"message 30"');
   await has(page, '.find-count', '1 of 11');
   await has(page, '.is-found', 'message 309');
   await page.waitForFunction(() => [...(CSS.highlights.get('match') ?? [])].join() === 'message 30');

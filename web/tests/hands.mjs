@@ -1,6 +1,6 @@
 // What people do with a message: by mouse, by finger, and by keyboard alone.
 import assert from 'node:assert/strict';
-import { FIELD } from './pages.mjs';
+import { FIELD, submit } from './pages.mjs';
 
 const TABS_MAX = 60;
 
@@ -106,5 +106,5 @@ export async function reactByKeys(page, text, words) {
 export async function type(page, text) {
   await page.waitForSelector(`${FIELD}:focus`);
   await page.keyboard.insertText(text);
-  await page.keyboard.press('Enter');
+  await submit(page);
 }

@@ -19,7 +19,7 @@ test('a letter keeps the marks of any script, and no more', async () => {
 test('an excerpt marks each word and phrase of a search', async () => {
   const { excerptOf } = await model('excerpt');
   const marked = (text, typed) => excerptOf(text, typed).map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('');
-  assert.equal(marked('The password for the\nWiFi in Łódź', 'lodz "the wifi" pass from:bob'), 'The [pass]word for [the WiFi] in [Łódź]');
+  assert.equal(marked('The password for the\nWiFi in Łódź', 'lodz "the wifi" pas ass from:bob'), 'The [pass]word for [the WiFi] in [Łódź]');
   assert.equal(marked('I don’t know', "don't on"), 'I [don’t] know');
   assert.equal(marked(`${'word '.repeat(20)}end`, 'end'), '…word word word word [end]');
 });

@@ -84,7 +84,13 @@ export async function openChat(page, name) {
 
 export async function say(page, text) {
   await page.fill(FIELD, text);
-  await page.press(FIELD, 'Enter');
+  await submit(page);
+}
+
+/** Sends what is in the field: by Enter, or by the button on a phone, whose return key makes a new line. */
+export async function submit(page) {
+  if (await page.evaluate(() => matchMedia('(hover: hover)').matches)) await page.press(FIELD, 'Enter');
+  else await page.click('.composer [type=submit]');
 }
 
 /** Texts of the messages on the page, in order. */

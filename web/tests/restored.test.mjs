@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
 import { applyOne, STORES, skipFormer } from '../sdk/dist/stores.js';
+import { WaitingRows } from '../sdk/dist/waiting.js';
 
 const KEY_PATHS = { messages: ['conversation', 'seq'], waiting: 'offset' };
 
@@ -33,7 +34,7 @@ test('a message from before a restore is recognised by its conversation, id and 
     transaction.objectStore('messages').put(message);
     transaction.objectStore('messages').put(member);
     transaction.objectStore('former').put(true, 'stored by 0.2');
-    applyOne(transaction, { type: 'start_over', at: 9 });
+    applyOne(transaction, new WaitingRows(transaction), { type: 'start_over', at: 9 });
   });
   const cases = [
     [{ message }, true],
@@ -45,7 +46,7 @@ test('a message from before a restore is recognised by its conversation, id and 
   ];
   for (const [event, isRepeat] of cases) {
     const repeated = [];
-    await write(engine, (transaction) => skipFormer(transaction, { offset: 10, event }, repeated));
+    await write(engine, (transaction) => skipFormer(transaction, new WaitingRows(transaction), { offset: 10, event }, repeated));
     assert.deepEqual(repeated, isRepeat ? [10] : [], JSON.stringify(event));
   }
 });

@@ -93,6 +93,12 @@ impl MemoryDatabase {
         self.cursor.offset
     }
 
+    /// Returns the same offset as the server counts it, which begins anew with a restore.
+    #[must_use]
+    pub fn server_cursor(&self) -> Offset {
+        Offset(self.cursor.offset.0.saturating_sub(self.base.0))
+    }
+
     /// Returns the content with which a new `ClientCore` starts.
     #[must_use]
     pub fn restored(&self) -> Restored {

@@ -5,7 +5,7 @@ mod commands;
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
-use iris_client::internal::Report;
+use iris_client::internal::{Report, Storing};
 use iris_client::{Client, Closed, ConversationId, DeviceId, Events, QueryNumber, TransferState, UserId};
 use iris_client_json::{Command, EventCodec, Line};
 use iris_types::ErrorCode;
@@ -65,6 +65,7 @@ pub async fn run<O: Output>(
         list_query: None,
         lookups: Lookups::default(),
         watched: BTreeSet::new(),
+        storing: None,
     };
     let mut ran = script.run(&mut events, inputs).await;
     let was_cut_off = script.writer.tally.refusal.is_some();
@@ -142,6 +143,8 @@ struct Script<O> {
     /// Users whose presence the script watches. Each is paired with a group shared with this user, or with `None` if
     /// the two are contacts through their direct conversation.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
+    /// The last message, if it may not be stored yet. Only further messages go on meanwhile, and so share a commit with it.
+    storing: Option<Storing>,
 }
 
 impl<O: Output> Script<O> {
@@ -164,6 +167,12 @@ impl<O: Output> Script<O> {
                 input = inputs.recv() => input,
                 () = self.writer.output.changed(), if is_being_read => continue,
             };
+            if !matches!(
+                &input,
+                Some(Input::Line(Line { command: Ok(Command::Send { .. } | Command::Compose { .. }), .. }))
+            ) {
+                self.await_store().await?;
+            }
             match input {
                 None | Some(Input::Line(Line { command: Ok(Command::Quit), .. })) => break,
                 Some(Input::Line(Line { command: Ok(command), reference })) => {

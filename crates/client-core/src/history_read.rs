@@ -5,10 +5,10 @@
 //! the rest for edits. The next query of the same conversation goes on with these, so that paging reads the rest only once.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use iris_client_base::{has_ended, limit_of, show_as};
-use iris_types::limits::{HISTORY_EDITS_BYTES_MAX, PAGE_ITEMS_MAX};
+use iris_types::limits::{HISTORY_EDITS_BYTES_MAX, HISTORY_EDITS_CONVERSATIONS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
 use iris_types::{BodyKind, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
 
@@ -44,6 +44,10 @@ pub(crate) struct Edits {
     /// The first and the last `seq` of a part of the history whose edits are all here.
     read: Option<(Seq, Seq)>,
 }
+
+/// The edits that the last queries have found, each for the next one of its conversation. The oldest come first, and make room.
+#[derive(Debug, Default)]
+pub(crate) struct KeptEdits(VecDeque<(Target, Edits)>);
 
 #[derive(Debug)]
 struct Edit {
@@ -117,6 +121,28 @@ impl HistoryRead {
         let step = self.plan.step(page.entries, page.more);
         self.count += step.entries.len() as u64;
         step
+    }
+}
+
+impl KeptEdits {
+    pub(crate) fn take(&mut self, with: &Target) -> Option<Edits> {
+        let at = self.0.iter().position(|(of, _)| of == with)?;
+        self.0.remove(at).map(|(_, edits)| edits)
+    }
+
+    pub(crate) fn keep(&mut self, with: Target, edits: Edits) {
+        self.take(&with);
+        let mut bytes = edits.bytes + self.0.iter().map(|(_, kept)| kept.bytes).sum::<usize>();
+        while (bytes > HISTORY_EDITS_BYTES_MAX || self.0.len() >= HISTORY_EDITS_CONVERSATIONS_MAX)
+            && let Some((_, oldest)) = self.0.pop_front()
+        {
+            bytes -= oldest.bytes;
+        }
+        self.0.push_back((with, edits));
+    }
+
+    pub(crate) fn retain(&mut self, is_kept: impl Fn(&Target) -> bool) {
+        self.0.retain(|(with, _)| is_kept(with));
     }
 }
 

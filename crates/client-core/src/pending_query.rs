@@ -16,7 +16,7 @@ use iris_types::{
 };
 
 use self::block::Blocking;
-use crate::history_read::{Edits, HistoryRead};
+use crate::history_read::{HistoryRead, KeptEdits};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, HookQuery, MessageNumber, NewGroup, Outcome, Query, QueryError, QueryNumber};
@@ -26,8 +26,7 @@ use crate::{ClientEvent, HookQuery, MessageNumber, NewGroup, Outcome, Query, Que
 pub(crate) struct PendingQueries {
     queries: BTreeMap<QueryNumber, PendingQuery>,
     last: QueryNumber,
-    /// The edits that the last history query has found, for the next one of the same conversation.
-    edits: Option<(Target, Edits)>,
+    edits: KeptEdits,
     /// Number of temporary refusals in a row that end a read. `None` if it is repeated without end.
     pub(crate) read_attempts_max: Option<u32>,
 }
@@ -135,7 +134,7 @@ impl PendingQueries {
         }
         let mut kind = QueryKind::of(query).ok_or(QueryError::NoEncryption)?;
         if let QueryKind::History(read) = &mut kind
-            && let Some((_, edits)) = self.edits.take_if(|(with, _)| *with == read.with)
+            && let Some(edits) = self.edits.take(&read.with)
         {
             read.go_on_with(edits);
         }

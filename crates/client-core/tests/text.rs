@@ -42,6 +42,9 @@ fn formatting_loses_its_markers() {
         ("```\r\na\r\n```", "<B:a>"),
         ("```a = 1\nb = 2```", "<B:a = 1\nb = 2>"),
         ("````\n```\n````", "<B:```>"),
+        ("```\na\n```\u{3000}\n*b*", "<B:a>\u{3000}\n<i:b>"),
+        ("```\n```\n```\n*a*\n```", "```\n```\n<B:*a*>"),
+        ("````\n```\n*a*\n```", "````\n<B:*a*>"),
         ("> a\n>\n> **b**\nanswer", "<q:a\n\n><bq:b>\nanswer"),
         ("**https://a.example/_b_/c**", "<b:https://a.example/_b_/c>"),
         ("_https://a.example/b_", "<i:https://a.example/b>"),
@@ -97,6 +100,7 @@ fn addresses_end_where_people_mean_them_to() {
         ("https://example.org/a\u{202e}fdp.exe", "https://example.org/a"),
         ("see www.example.org/prices.", "https://www.example.org/prices"),
         ("write to a.b+c@example.org.", "mailto:a.b+c@example.org"),
+        ("@bob_https://example.org", "https://example.org"),
         ("call +49 (0)30 1234-5678.", "tel:+493012345678"),
         ("(+1 202 555 0100)", "tel:+12025550100"),
     ] {
@@ -180,5 +184,19 @@ fn no_character_is_dropped_but_paired_markers() {
             assert!(piece.link.as_ref().is_none_or(|link| link.ends_with(&piece.text)), "{text:?}");
             assert!(piece.mention.as_ref().is_none_or(|user| piece.text == format!("@{user}")), "{text:?}");
         }
+    }
+}
+
+#[test]
+fn blocks_and_quotes_keep_all_letters_beside_any_white_space() {
+    let units = [
+        "```", "```", "`", "\n", "\n", "\r\n", "> ", ">", " ", "\u{a0}", "\u{3000}", "\u{2028}", "ж", "東",
+        "*",
+    ];
+    let mut random = fastrand::Rng::with_seed(seed());
+    for _ in 0..20_000 {
+        let text: String = (0..random.usize(..16)).map(|_| units[random.usize(..units.len())]).collect();
+        let shown: String = pieces(&text).into_iter().map(|piece| piece.text).collect();
+        assert!(shown.matches(char::is_alphabetic).eq(text.matches(char::is_alphabetic)), "{text:?}");
     }
 }

@@ -16,8 +16,8 @@ pub enum TimelineQuery {
     /// Requests neighbouring items, at most [`iris_types::limits::PAGE_ITEMS_MAX`]. Ends with [`TimelineNotice::Page`].
     Page { with: Target, at: Anchor, limit: usize },
     /// Looks for all words of `text` in texts and file names, whatever their order, case and accents: in one conversation, or in
-    /// all. Words in quotation marks are a phrase. `from:bob` names the author, and `in:sales` a part of the chat's name. It is
-    /// answered by [`TimelineNotice::Found`], with `limit` hits at most.
+    /// all. Words in quotation marks are a phrase. `from:bob` names the author, and `in:sales` or `"in:sales team"` a part of
+    /// the chat's name. It is answered by [`TimelineNotice::Found`], with `limit` hits at most.
     Search { text: String, with: Option<Target>, limit: usize },
     /// Requests the conversations that the device knows. Ends with [`TimelineNotice::Chats`].
     Chats,

@@ -31,21 +31,21 @@ fn arrival_of(message: InboxMessage, is_late: bool) -> Arrival {
 impl Timeline {
     /// Takes a message of the inbox, in the transaction that stores it.
     pub fn message_arrived(&mut self, message: InboxMessage, outputs: &mut Outputs) {
-        self.intake.add(&arrival_of(message, false), outputs);
+        self.intake.add(arrival_of(message, false), outputs);
     }
 
     /// Takes a message that was decrypted after it had passed.
     pub fn late_message_arrived(&mut self, message: InboxMessage, outputs: &mut Outputs) {
-        self.intake.add(&arrival_of(message, true), outputs);
+        self.intake.add(arrival_of(message, true), outputs);
     }
 
     pub fn state_arrived(&mut self, state: ConversationState, outputs: &mut Outputs) {
-        self.intake.add(&Arrival::State(state), outputs);
+        self.intake.add(Arrival::State(state), outputs);
     }
 
     /// Records that inbox entries have expired, so that any conversation may have newer messages.
     pub fn gap_arrived(&mut self, outputs: &mut Outputs) {
-        self.intake.add(&Arrival::Gap, outputs);
+        self.intake.add(Arrival::Gap, outputs);
     }
 
     /// Takes a message of this device that the server has committed.
@@ -59,7 +59,7 @@ impl Timeline {
         let entry = HistoryEntry { seq, id, from, sent_at, body };
         let arrived =
             ArrivedMessage { with: to, title: None, number: Some(number), is_imported: false, entry };
-        self.intake.add(&Arrival::Message(arrived), outputs);
+        self.intake.add(Arrival::Message(arrived), outputs);
         // The next relation has to know this message.
         self.lookups.0.retain(|lookup| lookup.name.conversation != message.conversation);
     }
@@ -72,7 +72,7 @@ impl Timeline {
         expires_at: Option<Timestamp>,
         outputs: &mut Outputs,
     ) {
-        self.intake.add(&Arrival::OwnEntry(name, (seq, expires_at)), outputs);
+        self.intake.add(Arrival::OwnEntry(name, (seq, expires_at)), outputs);
     }
 
     /// Takes lines of the server's list, if they differ from the stored ones.
@@ -88,7 +88,7 @@ impl Timeline {
                     changed == *known
                 });
             if !is_known {
-                self.intake.add(&Arrival::Listed(listed), outputs);
+                self.intake.add(Arrival::Listed(listed), outputs);
             }
         }
     }
@@ -102,19 +102,20 @@ impl Timeline {
         {
             mark.up_to = mark.up_to.max(Seq(chat.newest));
         }
-        self.intake.add(&Arrival::Read(conversation, mark.up_to), outputs);
+        self.intake.add(Arrival::Read(conversation, mark.up_to), outputs);
     }
 
     /// Records that the inbox has started over at `base`, because the server was restored.
     pub fn server_restored(&mut self, base: Offset, outputs: &mut Outputs) {
+        self.intake.store(outputs);
         self.intake.base = base;
-        self.intake.add(&Arrival::Restored, outputs);
+        self.intake.add(Arrival::Restored, outputs);
         self.lookups.0.clear();
     }
 
     /// Records that any decrypted message may have become doubtful, or may have ceased to be.
     pub fn doubts_changed(&mut self, outputs: &mut Outputs) {
-        self.intake.add(&Arrival::Doubt, outputs);
+        self.intake.add(Arrival::Doubt, outputs);
     }
 
     /// Lets messages without keys be fetched again at once, because the device may have got keys.
@@ -160,11 +161,11 @@ impl Timeline {
                     is_imported: true,
                     entry: entry.clone(),
                 };
-                self.intake.add(&Arrival::Message(arrived), outputs);
+                self.intake.add(Arrival::Message(arrived), outputs);
             }
         }
         let last = messages.last().map(|(conversation, entry)| (*conversation, entry.seq));
-        self.intake.add(&Arrival::Imported(last), outputs);
+        self.intake.add(Arrival::Imported(last), outputs);
         self.imported_at = self.intake.written;
     }
 

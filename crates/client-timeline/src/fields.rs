@@ -1,6 +1,7 @@
 //! Encodes and decodes the values of the timeline's table: a version, and then fields that follow each other.
 //!
 //! A value that cannot be read counts as missing. Bytes behind its fields are ignored, so that a later version can add some.
+//! The rows of the intake have used that room for further arrivals.
 
 use bytes::Bytes;
 use iris_client_base::{MessageName, MessageNumber};

@@ -1,11 +1,15 @@
 //! The intake: a queue in the table of all that has arrived and is not folded yet.
 //!
 //! An arrival is stored in the transaction that moves the cursor, and deleted in the one that stores its effects. So a kill
-//! between the two loses nothing. While the intake is long, the device acknowledges nothing, so that the server stops pushing.
+//! between the two loses nothing. The arrivals of one turn share rows, because a browser pays for each row.
+//!
+//! While the intake is long, the device acknowledges nothing, so that the server stops pushing.
 
 use iris_client_base::{MessageName, MessageNumber, StoreOperation, TableOperation, TableRow, is_hidden};
 use iris_e2ee::{Malformed, Reader, Writer};
-use iris_types::limits::{TIMELINE_AWAITED_ARRIVALS_MAX, TIMELINE_BATCH_ROWS};
+use iris_types::limits::{
+    TIMELINE_AWAITED_ARRIVALS_MAX, TIMELINE_BATCH_ROWS, TIMELINE_INTAKE_ROWS_MAX, TIMELINE_ROW_ARRIVALS_MAX,
+};
 use iris_types::{
     Change, ConversationId, ConversationState, ConversationTitle, HistoryEntry, MembershipStatus, Offset,
     Seq, Target, Timestamp,
@@ -26,11 +30,18 @@ pub(super) struct Intake {
     /// The cursor at this start, and a random number. They put new keys behind those of an earlier start that has received
     /// something, and keep them apart from all others, which are not read yet.
     start: u128,
-    /// Number of arrivals that were stored.
+    /// Number of arrivals that were added.
     pub(super) written: u64,
+    /// The last of them, for which no row is stored yet.
+    unstored: Row,
     /// Number of arrivals that were folded. `None` until those of earlier starts are.
     folded: Option<u64>,
 }
+
+/// The arrivals in one row, one behind the other. Release 0.3 writes and reads only the first, and a browser runs it
+/// again if the server goes back. So the others have to be [repeatable](Arrival::is_repeatable).
+#[derive(Default)]
+struct Row(Vec<Arrival>);
 
 /// Something that changes the timeline.
 pub(super) enum Arrival {
@@ -82,6 +93,17 @@ record!(ArrivedMessage { with, title, number, is_imported, entry });
 record!(Listed { title, standing, last_seq, state });
 record!(ConversationState { conversation, read, unread, flags, at });
 
+impl Arrival {
+    /// Returns `true` if a device that has missed it learns the same from the list of conversations and the history.
+    const fn is_repeatable(&self) -> bool {
+        match self {
+            Self::Message(message) => !message.is_imported,
+            Self::OwnEntry(..) | Self::Listed(_) | Self::State(_) => true,
+            Self::Read(..) | Self::Gap | Self::Doubt | Self::Restored | Self::Imported(_) => false,
+        }
+    }
+}
+
 impl Field for Arrival {
     fn put(&self, writer: &mut Writer) {
         match self {
@@ -116,16 +138,52 @@ impl Field for Arrival {
     }
 }
 
+impl Field for Row {
+    fn put(&self, writer: &mut Writer) {
+        self.0.iter().for_each(|arrival| arrival.put(writer));
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        let mut arrivals = Vec::new();
+        while !reader.rest().is_empty() {
+            arrivals.push(Arrival::get(reader)?);
+        }
+        Ok(Self(arrivals))
+    }
+}
+
+/// Writes their number, never a text.
+impl std::fmt::Debug for Row {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Row({})", self.0.len())
+    }
+}
+
 impl Intake {
     pub(super) const fn new(base: Offset, cursor: Offset, random: u64) -> Self {
         let start = ((cursor.0 as u128) << 64) | random as u128;
-        Self { base, start, written: 0, folded: None }
+        Self { base, start, written: 0, unstored: Row(Vec::new()), folded: None }
     }
 
-    pub(super) fn add(&mut self, arrival: &Arrival, outputs: &mut Outputs) {
+    /// Adds an arrival. [`Self::store`] has to follow in the same turn.
+    pub(super) fn add(&mut self, arrival: Arrival, outputs: &mut Outputs) {
+        if !arrival.is_repeatable() {
+            self.store(outputs);
+        }
         self.written += 1;
-        let row = TableRow { key: keys::intake(self.base, self.start, self.written), value: encode(arrival) };
-        outputs.store(StoreOperation::Timeline(TableOperation::Put(row)));
+        self.unstored.0.push(arrival);
+        if self.unstored.0.len() == TIMELINE_ROW_ARRIVALS_MAX {
+            self.store(outputs);
+        }
+    }
+
+    /// Stores the arrivals that have no row yet.
+    pub(super) fn store(&mut self, outputs: &mut Outputs) {
+        if !self.unstored.0.is_empty() {
+            let value = encode(&std::mem::take(&mut self.unstored));
+            let row = TableRow { key: keys::intake(self.base, self.start, self.written), value };
+            outputs.store(StoreOperation::Timeline(TableOperation::Put(row)));
+        }
     }
 
     /// Returns `true` if all is folded that had arrived when [`Self::written`] had this value.
@@ -171,9 +229,13 @@ fn apply_state(state: &ConversationState, chat: &mut Chat) {
 impl Transaction<'_> {
     /// Folds the oldest arrivals.
     pub(super) fn fold_arrivals(&mut self) -> Progress {
-        let rows = self.scan(keys::start(INTAKE), keys::end(INTAKE), TIMELINE_BATCH_ROWS, false);
+        let rows = self.scan(keys::start(INTAKE), keys::end(INTAKE), TIMELINE_INTAKE_ROWS_MAX, false);
         let mut last = None;
+        let mut count = 0;
         for row in &rows {
+            if count >= TIMELINE_BATCH_ROWS {
+                return Progress::Until(last);
+            }
             let base = Offset(keys::number_at(&row.key, 0));
             if base > self.head.base {
                 // A restore is a batch of its own, because reads do not see the rows that it clears.
@@ -183,12 +245,12 @@ impl Transaction<'_> {
                 return Progress::Until(last);
             }
             self.delete(row.key.clone());
-            if let Some(arrival) = decode(&row.value) {
-                self.arrive(arrival);
-            }
+            let Row(arrivals) = decode(&row.value).unwrap_or_default();
+            count += arrivals.len();
+            arrivals.into_iter().for_each(|arrival| self.arrive(arrival));
             last = Some(keys::number_at(&row.key, 3));
         }
-        if rows.len() < TIMELINE_BATCH_ROWS { Progress::Emptied } else { Progress::Until(last) }
+        if rows.len() < TIMELINE_INTAKE_ROWS_MAX { Progress::Emptied } else { Progress::Until(last) }
     }
 
     /// Forgets all places, because the server was restored. Names stay with their deletions, and so do the times of expiry.

@@ -42,7 +42,7 @@ pub struct Timeline {
     pub(super) importing: Option<Offset>,
     /// Number of the arrivals that have to be folded before further ones of those messages are read.
     pub(super) imported_at: u64,
-    /// `true` from the moment at which the intake of a connected device gets long, until it is short and the inbox is read.
+    /// `true` while a connected device reads an inbox of several pages, or has a long intake.
     pub(super) is_catching_up: bool,
     /// `true` after a page that went before the waiting arrivals. The next one has to wait for a fold, because an application
     /// that asks without a pause would otherwise stop the sync.
@@ -147,14 +147,16 @@ impl Timeline {
         }
     }
 
-    /// Runs jobs until one waits for the database, or none is left.
+    /// Stores the new arrivals, and runs jobs until one waits for the database, or none is left.
     pub(super) fn run_jobs(&mut self, turn: &mut Turn<'_>, clocks: Clocks) {
+        self.intake.store(turn.outputs);
         while !self.table.is_reading()
             && let Some(job) = self.job.take().or_else(|| self.next_job(clocks))
         {
             if self.run_job(&job, turn, clocks).is_none() {
                 self.job = Some(job);
             }
+            self.intake.store(turn.outputs);
         }
     }
 
@@ -259,7 +261,7 @@ impl Timeline {
             self.job = Some(Job::Load(keys::after(&last.key), is_new_database));
         } else if self.table.head.base < self.intake.base {
             // A program without a timeline may have noticed the restore.
-            self.intake.add(&Arrival::Restored, turn.outputs);
+            self.intake.add(Arrival::Restored, turn.outputs);
         }
         self.table.next_expiry = Some(Timestamp(0));
         self.table.may_have_holes = true;

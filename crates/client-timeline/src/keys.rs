@@ -8,7 +8,7 @@
 //! i · conversation 16 · seq 8                  a message that is an item
 //! n · conversation 16 · id 16 · from           the place and the relations of a message
 //! o · conversation 16 · outbox number 8        the seq of a message of this device
-//! q · base 8 · start 16 · counter 8            an arrival that is not folded yet
+//! q · base 8 · start 16 · counter 8            arrivals that are not folded yet, up to the one with this counter
 //! s · conversation 16 · seq 8                  a stub that no deletion explains
 //! w · conversation 16                          the first stub that a wrong clock may have caused
 //! ```
@@ -47,6 +47,11 @@ pub(super) fn end(kind: u8) -> Bytes {
 /// Returns the least key behind `key`.
 pub(super) fn after(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
+}
+
+/// Returns `true` for keys of the same kind and conversation.
+pub(super) fn are_neighbours(one: &[u8], other: &[u8]) -> bool {
+    one.first_chunk::<17>().is_some_and(|start| other.starts_with(start))
 }
 
 pub(super) fn chat(conversation: ConversationId) -> Bytes {

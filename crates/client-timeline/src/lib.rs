@@ -72,7 +72,7 @@
 //!
 //! - `api.rs`, `item.rs`: queries, notices and items.
 //! - `arrivals.rs`, `turn.rs`: the methods of [`Timeline`] that its caller uses. `jobs.rs`: the order of the work.
-//! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
+//! - `table.rs`, `reads.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
 //! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `former.rs`, `leftovers.rs`: its changes.
 //! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `sought.rs`, `facts.rs`, `current.rs`: its readers.
 //! - `demand.rs`, `fetcher.rs`, `fetch.rs`, `withheld.rs`: history from the server.
@@ -98,6 +98,7 @@ mod keys;
 mod leftovers;
 mod messages;
 mod page;
+mod reads;
 mod relations;
 mod rows;
 mod search;

@@ -4,7 +4,7 @@
 //! no rows, and is requested. The job's changes count only in the run that has missed nothing. One job runs at a time, and
 //! so its reads stay true.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_client_base::{
@@ -16,6 +16,7 @@ use super::api::TimelineNotice;
 use super::chat::Chat;
 use super::fields::{Field, decode, encode};
 use super::keys;
+use super::reads::Reads;
 use super::rows::{Head, Message, Named, earlier};
 use super::unsent::Unsent;
 use crate::TimelineEvent;
@@ -45,13 +46,6 @@ pub(super) struct Erasures {
     pub(super) deleted: Vec<(MessageName, Vec<RemovedMessage>)>,
     /// Deleted and expired messages, and their edits.
     pub(super) erased: Vec<MessageName>,
-}
-
-/// The reads of the current job.
-#[derive(Debug, Default)]
-struct Reads {
-    results: BTreeMap<Scan, Vec<TableRow>>,
-    unanswered: VecDeque<Scan>,
 }
 
 /// The receiver of the operations and events of a [`crate::Timeline`].
@@ -135,14 +129,12 @@ pub(super) fn report(notice: TimelineNotice, outputs: &mut Outputs) {
 
 impl Table {
     pub(super) fn is_reading(&self) -> bool {
-        !self.reads.unanswered.is_empty()
+        self.reads.is_waiting()
     }
 
     /// Takes the result of the oldest unanswered scan.
     pub(super) fn scanned(&mut self, rows: &[TableRow]) {
-        if let Some(scan) = self.reads.unanswered.pop_front() {
-            self.reads.results.insert(scan, rows.to_vec());
-        }
+        self.reads.scanned(rows);
     }
 
     /// Returns the state of a conversation, which is empty if the device has none.
@@ -174,11 +166,11 @@ impl Table {
     /// Requests the missing reads, or else stores the changes. Returns `true` in the second case.
     fn end_attempt(&mut self, head: Head, mut changes: Changes, outputs: &mut Outputs) -> bool {
         let mut store = |operation| outputs.store(StoreOperation::Timeline(operation));
-        if self.is_reading() {
-            self.reads.unanswered.iter().for_each(|scan| store(TableOperation::Scan(scan.clone())));
+        if self.reads.has_missed() {
+            self.reads.request().for_each(|scan| store(TableOperation::Scan(scan.clone())));
             return false;
         }
-        self.reads.results.clear();
+        self.reads = Reads::default();
         if std::mem::replace(&mut self.head, head) != head {
             changes.rows.insert(keys::start(keys::HEAD), Some(encode(&head)));
         }
@@ -219,7 +211,7 @@ impl Table {
 impl Transaction<'_> {
     /// Returns `true` if this run has missed a read, so that its result will not count.
     pub(super) fn is_missing_rows(&self) -> bool {
-        !self.reads.unanswered.is_empty()
+        self.reads.has_missed()
     }
 
     /// Returns rows with `start <= key < end` as they were before the job.
@@ -233,13 +225,7 @@ impl Transaction<'_> {
         if start >= end {
             return Vec::new();
         }
-        let scan = Scan { start, end, limit, is_descending };
-        if let Some(rows) = self.reads.results.get(&scan) {
-            return rows.clone();
-        }
-        self.reads.unanswered.push_back(scan.clone());
-        self.reads.results.insert(scan, Vec::new());
-        Vec::new()
+        self.reads.rows(Scan { start, end, limit, is_descending })
     }
 
     /// Returns a value, with the changes of this job.
@@ -309,7 +295,6 @@ impl Transaction<'_> {
         if let Some(changed) = self.changes.rows.get(&key) {
             return changed.clone();
         }
-        let end = keys::after(&key);
-        self.scan(key, end, 1, false).pop().map(|row| row.value)
+        self.reads.value(key)
     }
 }

@@ -79,7 +79,7 @@ impl Timeline {
         let agreed = clock.agreed(now);
         self.follow_dispute(clock.is_disputed(), time);
         let was_catching_up = self.is_catching_up;
-        let is_behind = self.intake.is_long() || (was_catching_up && !sync.is_synced);
+        let is_behind = self.intake.is_long() || !sync.is_synced;
         self.is_catching_up = is_behind && sync.is_ready && sync.is_accepted;
         if was_catching_up && !self.is_catching_up {
             self.answers.push(TimelineNotice::Stale);

@@ -66,7 +66,7 @@ impl Draft {
         Ok(core::Draft::message(text, reply_to, file)?)
     }
 
-    /// Returns a text or a file that is marked as forwarded. Unlike a mere text, it needs an encrypted conversation.
+    /// Returns a text or a file that is marked as forwarded. A text loses the mark in a conversation without encryption.
     ///
     /// # Errors
     /// [`ContentError`] if the message is empty or too long.

@@ -20,6 +20,7 @@ use tokio::task::JoinHandle;
 
 use crate::clock::{Clock, random};
 use crate::command::{Accepted, Command};
+use crate::commit_pace::CommitPace;
 use crate::connect::Connector;
 use crate::database::Database;
 use crate::files::{TransferEvent, Transfers, UploadChange};
@@ -60,6 +61,7 @@ pub(crate) struct Driver {
     unstored: Vec<StoreOperation>,
     unstored_token: StoreToken,
     storing: Option<JoinHandle<Stored>>,
+    pace: CommitPace,
     /// Reply channels of `Client::send` calls, by message number. Each gets its reply once the message is durable.
     accepting: BTreeMap<MessageNumber, oneshot::Sender<Result<MessageNumber, SendError>>>,
     /// Reasons why messages of the outbox cannot be encrypted yet.
@@ -111,6 +113,7 @@ impl Driver {
             unstored: Vec::new(),
             unstored_token: StoreToken::default(),
             storing: None,
+            pace: CommitPace::default(),
             accepting: BTreeMap::new(),
             wait_reasons: BTreeMap::new(),
             previews: Previews::default(),
@@ -159,18 +162,19 @@ impl Driver {
         }
     }
 
-    /// Returns the time of the driver's next timer: the client core's deadline, or the deadline for closing. `None` if
-    /// no timer is needed. Long waits are split, because tokio's timers stop while the device sleeps.
+    /// Returns the time of the driver's next timer: the client core's deadline, the deadline for closing, or the end of
+    /// a pause between commits. `None` if no timer is needed. Long waits are split, because tokio's timers stop while the
+    /// device sleeps.
     fn wake_at(&self) -> Option<Instant> {
         let look = Clock::instant_after(Duration::from_millis(SLEEP_CHECK_INTERVAL_MS));
         let due = [self.core.deadline(), self.previews.deadline()].into_iter().flatten().min();
         let core = due.map(|at| self.clock.instant(at).min(look));
         let close = match &self.closing {
             Some(Closing::Until { deadline, .. }) => (!self.transfers.is_preparing()).then_some(*deadline),
-            Some(Closing::Closed) => return None,
+            Some(Closing::Closed) => return self.pace.deadline(),
             None => None,
         };
-        [core, close].into_iter().flatten().min()
+        [core, close, self.pace.deadline()].into_iter().flatten().min()
     }
 
     /// Passes an event to the client core.
@@ -215,6 +219,7 @@ impl Driver {
             }
             DriverEvent::Stored(stored) => {
                 self.storing = None;
+                self.pace.end(Clock::instant_after(Duration::ZERO), self.has_unstored());
                 let (token, recognised, uploads) = stored?;
                 self.core.stored(token, &recognised);
                 self.transfers.stored(uploads);
@@ -371,10 +376,11 @@ impl Driver {
         }
     }
 
-    /// Starts a transaction with the collected changes, unless another one is running.
+    /// Starts a transaction with the collected changes, unless another one is running or the client pauses after it.
     #[allow(clippy::disallowed_methods, reason = "a commit blocks; there is one at a time")]
     fn store(&mut self) {
-        if self.storing.is_some() || !self.has_unstored() {
+        let now = Clock::instant_after(Duration::ZERO);
+        if self.storing.is_some() || !self.has_unstored() || !self.pace.begin(now) {
             return;
         }
         let (database, token) = (Arc::clone(&self.database), self.unstored_token);

@@ -8,7 +8,7 @@ use std::fmt;
 use iris_client_core::{ClientCore, ClientEvent, MessageNumber, Now, Query, QueryNumber};
 use tokio::sync::oneshot;
 
-use crate::command::Command;
+use crate::command::{Accepted, Command};
 pub use crate::stream::Report;
 use crate::{Client, ClientError, Events};
 
@@ -16,6 +16,21 @@ use crate::{Client, ClientError, Events};
 pub(crate) struct CoreCall(Box<CoreFunction>);
 
 type CoreFunction = dyn FnOnce(&mut ClientCore, Now) -> Option<MessageNumber> + Send;
+
+/// A message on its way into the local database. Messages are stored in their order.
+#[derive(Debug)]
+pub struct Storing(Accepted);
+
+impl Storing {
+    /// Waits until the message is durable, and with it all earlier ones.
+    ///
+    /// # Errors
+    /// [`ClientError::Closed`] if the client has stopped.
+    pub async fn stored(self) -> Result<(), ClientError> {
+        self.0.await.map_err(|_| ClientError::Closed)??;
+        Ok(())
+    }
+}
 
 impl Events {
     /// Returns the next event like [`Self::recv`], as the client core or the driver has reported it.
@@ -33,7 +48,7 @@ impl Events {
 
 impl Client {
     /// Runs `call` on the client core, on the driver's task, and returns its result. If `message_of` finds the number of a new
-    /// message in that result, waits until the message is stored, like [`Self::send`].
+    /// message in that result, it also returns the means to wait until the message is stored.
     ///
     /// # Errors
     /// [`ClientError::Closed`] if the client has stopped.
@@ -41,7 +56,7 @@ impl Client {
         &self,
         call: impl FnOnce(&mut ClientCore, Now) -> T + Send + 'static,
         message_of: fn(&T) -> Option<MessageNumber>,
-    ) -> Result<T, ClientError> {
+    ) -> Result<(T, Option<Storing>), ClientError> {
         let (sender, result) = oneshot::channel();
         let call = CoreCall(Box::new(move |core, now| {
             let result = call(core, now);
@@ -50,10 +65,8 @@ impl Client {
             drop(sender.send(result));
             message
         }));
-        if let Some(stored) = self.call(|reply| Command::WithCore { call, reply }).await? {
-            stored.await.map_err(|_| ClientError::Closed)??;
-        }
-        result.await.map_err(|_| ClientError::Closed)
+        let storing = self.call(|reply| Command::WithCore { call, reply }).await?.map(Storing);
+        Ok((result.await.map_err(|_| ClientError::Closed)?, storing))
     }
 
     /// Starts a query of the client core like [`Self::ask`].

@@ -148,6 +148,7 @@ mod bots;
 mod client;
 mod clock;
 mod command;
+mod commit_pace;
 mod compose;
 mod connect;
 mod content;

@@ -42,7 +42,7 @@ pub(crate) async fn run(
 /// Other devices do not count, because a device stays in the list after it is wiped.
 async fn check_way_back(client: &Client) -> Result<()> {
     const LAST_KEYS: EncryptionStatus = EncryptionStatus::Ready { has_recovery_key: false };
-    if !client.with_core(|core, _| core.encryption_status() == Some(&LAST_KEYS), |_| None).await? {
+    if !client.with_core(|core, _| core.encryption_status() == Some(&LAST_KEYS), |_| None).await?.0 {
         return Ok(());
     }
     print_error!("{}", t!("sign-out-last-keys"));

@@ -126,6 +126,8 @@ pub const CONNECT_ATTEMPT_DELAY_MS: u64 = 250;
 pub const SECURE_ATTEMPT_DELAY_MS: u64 = 2_000;
 /// Milliseconds between two checks by which a client notices that the device was asleep. Timers stop during sleep.
 pub const SLEEP_CHECK_INTERVAL_MS: u64 = 5_000;
+/// Maximum milliseconds for which a busy client collects changes between two commits to its database.
+pub const CLIENT_COMMIT_PAUSE_MS_MAX: u64 = 10;
 /// Milliseconds after the TLS handshake within which a client has to log in. Otherwise the connection is closed.
 pub const LOGIN_MS_MAX: u64 = 5_000;
 /// Milliseconds within which the rest of a frame must follow its first byte.

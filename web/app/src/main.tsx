@@ -135,6 +135,7 @@ async function main(): Promise<void> {
   addEventListener('hashchange', () => (hasLink() || hasCodeLink()) && location.reload());
   void readAddresses();
   const profile = await Profile.open(() => (root.value = <Blocked />));
+  profile.dropOrphanedDraftParts().catch((error: unknown) => console.error('iris: old drafts were not deleted', error));
   const signedIn = (session: Session) => start(session, profile).catch(failed);
   const signedOut = takeSignedOut();
   const answer = takeProviderAnswer();

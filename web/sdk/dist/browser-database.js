@@ -6,12 +6,14 @@
  */
 import { IrisError } from './error.js';
 import { BrowserFileStore, FILE_STORES } from './files/store.js';
+import { isFrozen, watchFreezing } from './freezing.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
 import { openEngine, openUnchanged, readHeritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import { abort, answer, completion } from './requests.js';
-import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
+import { applyOne, eventOf, isRead, isShown, keptKey, plain, putTargets, skipFormer, STORES, withFrom, withLastPositions } from './stores.js';
 import { scan } from './table.js';
+import { entriesOf, WaitingRows } from './waiting.js';
 export class BrowserDatabase {
     heritage;
     files = new BrowserFileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
@@ -21,6 +23,9 @@ export class BrowserDatabase {
     #reopened;
     #isReopening = false;
     #isClosed = false;
+    /** The transactions that have not ended. */
+    #running = new Set();
+    #endWatch = watchFreezing({ freeze: () => this.#running.size > 0 && this.#letGo(), resume: () => void this.reopen() });
     /** `former` may have ids. */
     #hasFormer = true;
     #leadership;
@@ -60,14 +65,16 @@ export class BrowserDatabase {
             answer(store('former').getAllKeys(null, 1)),
         ]);
         this.#hasFormer = former.length > 0;
-        const undelivered = await Promise.all(waiting.map(async (entry) => {
+        const whole = async (entry, row) => {
             if ('event' in entry)
-                return entry;
+                return [entry];
             const found = await answer(store('messages').get([entry.conversation, entry.seq]));
-            if (!found)
+            // Release 0.3 erases a message without looking for it among the earlier ones of a row.
+            if (!found && entry.offset === row.offset)
                 throw new IrisError('database_failed', 'an undelivered message is missing');
-            return { offset: entry.offset, event: eventOf(found) };
-        }));
+            return found ? [{ offset: entry.offset, event: eventOf(found) }] : [];
+        };
+        const undelivered = (await Promise.all(waiting.flatMap((row) => entriesOf(row).map((entry) => whole(entry, row))))).flat();
         return {
             cursor: cursor ?? 0,
             fingerprint: fingerprint ?? null,
@@ -121,15 +128,18 @@ export class BrowserDatabase {
             else
                 transaction.objectStore('keys').delete(name);
         }
-        for (const operation of operations) {
+        putTargets(transaction, operations);
+        const waiting = new WaitingRows(transaction);
+        for (const operation of withLastPositions(operations)) {
             if (operation.type === 'put_keys')
                 continue;
-            await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
+            await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, waiting, operation));
             if (operation.type === 'start_over' || operation.type === 'erase')
                 this.#hasFormer = true;
             if (operation.type === 'put_received' && this.#hasFormer)
-                await skipFormer(transaction, operation, found.repeated);
+                await skipFormer(transaction, waiting, operation, found.repeated);
         }
+        waiting.flush();
     }
     /** Returns the last value that the operations give to each key, encrypted. */
     async #encrypted(operations) {
@@ -207,6 +217,7 @@ export class BrowserDatabase {
     }
     close() {
         this.#isClosed = true;
+        this.#endWatch();
         this.#engine.close();
     }
     async #openAgain() {
@@ -223,6 +234,12 @@ export class BrowserDatabase {
         engine.onclose = () => void this.reopen();
         return engine;
     }
+    /** Keeps a frozen page from blocking the database of other tabs. To this tab it looks as if the browser had dropped it. */
+    #letGo() {
+        for (const transaction of this.#running)
+            abort(transaction);
+        this.#engine.close();
+    }
     #isConnected() {
         try {
             this.#engine.transaction('counters').abort();
@@ -237,8 +254,14 @@ export class BrowserDatabase {
     }
     /** Throws if the database was deleted, or the browser has closed it. */
     #transaction(names, mode, durability = 'strict') {
+        if (isFrozen())
+            this.#letGo();
         try {
-            return this.#engine.transaction(names, mode, { durability });
+            const transaction = this.#engine.transaction(names, mode, { durability });
+            this.#running.add(transaction);
+            for (const end of ['complete', 'abort'])
+                transaction.addEventListener(end, () => this.#running.delete(transaction));
+            return transaction;
         }
         catch (error) {
             throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));

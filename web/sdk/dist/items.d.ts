@@ -59,7 +59,7 @@ export type Item = MessageItem | (ItemHead & {
     webhook: string;
     text: string;
     /** The whole text, cut at its links. Missing if it has none. */
-    pieces?: Array<Piece>;
+    linked_text?: Array<Piece>;
 })
 /** `from` has added a webhook. */
  | (ItemHead & {

@@ -16,8 +16,6 @@ export interface LeadLockOptions {
 }
 export declare class LeadLock {
     #private;
-    /** `true` if this tab has taken its lock away from another. */
-    isStolen: boolean;
     constructor(options: LeadLockOptions);
     /** Takes a sign of life of the leader. */
     heard(): void;

@@ -6,8 +6,6 @@
  */
 import { LEADER_CHECK_MS, LEADER_CHECKS_MAX } from './limits.js';
 export class LeadLock {
-    /** `true` if this tab has taken its lock away from another. */
-    isStolen = false;
     #options;
     /** Questions since the last sign of life. They are counted, because a tab that was busy itself has not listened. */
     #unanswered = 0;
@@ -34,10 +32,8 @@ export class LeadLock {
         const steal = (error) => {
             if (leading || leaving.aborted || !waiting.signal.aborted)
                 throw error;
-            this.isStolen = true;
             return locks.request(name, { steal: true }, begin);
         };
-        this.isStolen = false;
         this.heard();
         try {
             return await locks.request(name, { signal: waiting.signal }, begin).catch(steal);

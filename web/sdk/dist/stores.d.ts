@@ -1,6 +1,7 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 import type { Entry, Failed, Message, With } from './events.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+import type { Waiting, WaitingRows } from './waiting.js';
 /**
  * A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. `raw` is for the machine,
  * and applications get no entry that is `hidden`, such as an edit.
@@ -9,12 +10,6 @@ export type StoredEntry = Entry & {
     offset?: number;
     raw?: string;
     hidden?: true;
-};
-/** An entry that the application has not processed. Of a message only the key: the rest is in its own store. */
-export type Waiting = Undelivered | {
-    offset: number;
-    conversation: string;
-    seq: number;
 };
 /** A send that has failed for good, until the application sends it again or discards it. */
 export interface FailedSend {
@@ -39,8 +34,12 @@ export type Read = Extract<StoreOperation, {
     type: 'find_kept' | 'scan' | 'read_messages';
 }>;
 export declare function isRead(operation: StoreOperation): operation is Read;
-/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
-export declare function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined;
+/** Returns the operations without the positions that the last one replaces. Each turn stores its own, and a transaction has many turns. */
+export declare function withLastPositions(operations: readonly StoreOperation[]): readonly StoreOperation[];
+/** Stores the target of each conversation that has a message among the operations. */
+export declare function putTargets(transaction: IDBTransaction, operations: readonly StoreOperation[]): void;
+/** Applies an operation, except for {@link putTargets}. If it returns a promise, the next operation has to wait for that. */
+export declare function applyOne(transaction: IDBTransaction, waiting: WaitingRows, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined;
 /** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
 export declare function waitsForErased(names: ReadonlySet<string>, dropped: readonly Entry[]): (row: Waiting) => boolean;
 /** Returns true if a message is kept when the server is restored, because it can be a decrypted one. */
@@ -49,8 +48,8 @@ export declare function isKept(entry: Entry): entry is Message;
 export declare function keptKey({ conversation, id, from }: MessageName): string[];
 /** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
 export declare function formerKey(entry: Entry): string;
-/** Removes a message from those that wait for the application if it was received before the server was restored. */
-export declare function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): Promise<void>;
+/** Removes the message that was just added from those that wait for the application if it was received before the server was restored. */
+export declare function skipFormer(transaction: IDBTransaction, waiting: WaitingRows, { offset, event }: Undelivered, repeated: number[]): Promise<void>;
 /** Returns the key that a settled send has got from its tab. */
 export declare function keyOfSettled({ event }: Settled): string | undefined;
 export declare function keyOf(target: With): string;

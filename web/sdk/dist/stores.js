@@ -26,8 +26,25 @@ export const STORES = [
 export function isRead(operation) {
     return operation.type === 'find_kept' || operation.type === 'scan' || operation.type === 'read_messages';
 }
-/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
-export function applyOne(transaction, operation) {
+/** Returns the operations without the positions that the last one replaces. Each turn stores its own, and a transaction has many turns. */
+export function withLastPositions(operations) {
+    const last = new Map(operations.map((operation) => [operation.type, operation]));
+    return operations.filter((operation) => {
+        if (operation.type !== 'set_shown' && operation.type !== 'set_cursor')
+            return true;
+        const later = last.get(operation.type);
+        return operation === later || operation.offset > later.offset;
+    });
+}
+/** Stores the target of each conversation that has a message among the operations. */
+export function putTargets(transaction, operations) {
+    const entries = operations.flatMap((operation) => ('event' in operation ? (entryOf(operation.event) ?? []) : []));
+    for (const [conversation, entry] of new Map(entries.map((entry) => [entry.conversation, entry]))) {
+        transaction.objectStore('targets').put(withOf(entry), conversation);
+    }
+}
+/** Applies an operation, except for {@link putTargets}. If it returns a promise, the next operation has to wait for that. */
+export function applyOne(transaction, waiting, operation) {
     const store = (name) => transaction.objectStore(name);
     switch (operation.type) {
         case 'put_unsent': {
@@ -50,8 +67,7 @@ export function applyOne(transaction, operation) {
         case 'put_received': {
             const { offset, event } = operation;
             const entry = putEntry(transaction, event, offset);
-            const waiting = entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event };
-            store('waiting').put(waiting);
+            waiting.add(entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event });
             break;
         }
         case 'put_decrypted':
@@ -63,16 +79,15 @@ export function applyOne(transaction, operation) {
             store('readMarks').delete(keyOf(operation.target));
             break;
         case 'set_shown':
-            store('waiting').delete(IDBKeyRange.upperBound(operation.offset));
-            break;
+            return waiting.dropUpTo(operation.offset);
         case 'set_cursor':
             store('counters').put(operation.offset, 'cursor');
             store('counters').put(operation.fingerprint, 'fingerprint');
             break;
         case 'start_over':
-            return startOver(transaction, operation.at);
+            return startOver(transaction, waiting, operation.at);
         case 'erase':
-            return erase(transaction, operation.messages);
+            return erase(transaction, waiting, operation.messages);
         default:
             changeTable(store('timeline'), operation);
     }
@@ -85,7 +100,6 @@ function putEntry(transaction, event, offset) {
         return undefined;
     const stored = offset === undefined ? entry : { ...entry, offset };
     transaction.objectStore('messages').put(stored);
-    transaction.objectStore('targets').put(withOf(entry), entry.conversation);
     return entry;
 }
 /** Replaces a message that waited for its keys. It keeps its offset, by which other tabs find what they have missed. */
@@ -97,9 +111,8 @@ async function putDecrypted(transaction, event) {
     putEntry(transaction, event, former?.offset);
 }
 /** Removes the messages from everywhere but the timeline, and the copies of their files. */
-async function erase(transaction, erased) {
+async function erase(transaction, waiting, erased) {
     const messages = transaction.objectStore('messages');
-    const waiting = transaction.objectStore('waiting');
     const former = transaction.objectStore('former');
     const rows = await Promise.all(erased.map(({ conversation, seq }) => answer(messages.get([conversation, seq]))));
     const names = new Set(erased.map(({ conversation, id, from }) => `${conversation} ${id} ${from}`));
@@ -113,8 +126,8 @@ async function erase(transaction, erased) {
         if (message.file !== null)
             dropCopy(transaction, message.file);
     }
-    for (const { offset } of (await answer(waiting.getAll())).filter(waitsForErased(names, dropped)))
-        waiting.delete(offset);
+    for (const { offset } of (await waiting.unpack()).filter(waitsForErased(names, dropped)))
+        transaction.objectStore('waiting').delete(offset);
 }
 /** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
 export function waitsForErased(names, dropped) {
@@ -125,18 +138,18 @@ export function waitsForErased(names, dropped) {
  * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
  * before this is committed, so no newer message is dropped.
  */
-async function startOver(transaction, at) {
-    const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
+async function startOver(transaction, waiting, at) {
+    const messages = transaction.objectStore('messages');
     transaction.objectStore('counters').put(at, 'base');
     transaction.objectStore('readMarks').clear();
-    for (const entry of await answer(waiting.getAll())) {
+    for (const entry of await waiting.unpack()) {
         if ('event' in entry)
             continue;
         const found = await answer(messages.get([entry.conversation, entry.seq]));
         if (found)
-            waiting.put({ offset: entry.offset, event: eventOf(found) });
+            transaction.objectStore('waiting').put({ offset: entry.offset, event: eventOf(found) });
     }
-    waiting.put({ offset: at, event: { restored: {} } });
+    waiting.add({ offset: at, event: { restored: {} } });
     await dropMessages(transaction);
 }
 /** Drops all messages, but keeps their names and those that can be decrypted ones. */
@@ -164,8 +177,8 @@ export function keptKey({ conversation, id, from }) {
 export function formerKey(entry) {
     return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
 }
-/** Removes a message from those that wait for the application if it was received before the server was restored. */
-export async function skipFormer(transaction, { offset, event }, repeated) {
+/** Removes the message that was just added from those that wait for the application if it was received before the server was restored. */
+export async function skipFormer(transaction, waiting, { offset, event }, repeated) {
     const entry = entryOf(event);
     if (!entry)
         return;
@@ -174,7 +187,7 @@ export async function skipFormer(transaction, { offset, event }, repeated) {
     if (found.every((key) => key === undefined))
         return;
     repeated.push(offset);
-    transaction.objectStore('waiting').delete(offset);
+    waiting.dropLastMessage();
     transaction.objectStore('messages').put(entry);
 }
 /** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */

@@ -9,9 +9,10 @@
  */
 import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './entries.js';
+import { whenAwake } from './freezing.js';
 import { Host, rememberOutcome } from './host.js';
 import { LeadLock } from './lead-lock.js';
-import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
+import { CALLS_MAX, ITERATOR_EVENTS_MAX, LEADER_STARTS_MAX } from './limits.js';
 import { plain } from './stores.js';
 import { isOutcome } from './types.js';
 const CONNECTING = { status: 'connecting', reason: null, leads: false, encryption: null };
@@ -26,6 +27,7 @@ export class Tab {
     #leaving = new AbortController();
     #lastCall = 0;
     #isResigning = false;
+    #failedStarts = 0;
     /** The end of the last attempt to go on after a failure of the database. */
     #recovered = Promise.resolve();
     #hasHadLock = false;
@@ -41,7 +43,7 @@ export class Tab {
         this.#options = options;
         const { channel, locks } = options;
         if (channel)
-            channel.onmessage = ({ data }) => this.#hear(data);
+            channel.onmessage = ({ data }) => whenAwake(() => this.#hear(data));
         const ask = () => this.#say({ kind: 'join' });
         this.#lock = locks && new LeadLock({ locks, name: options.database.heritage.tabs, leaving: this.#leaving.signal, ask, lost: () => this.#resign() });
         ask();
@@ -117,6 +119,10 @@ export class Tab {
         await this.#hearing;
         // The level belonged to the former leader's connection.
         await this.#tell(loadNotice(NO_LOAD));
+        await this.#options.database.reopen?.();
+        // A tab that was frozen meanwhile may have lost the lock again. Its start would make the database refuse the true leader.
+        if (this.#isResigning)
+            return this.#stepDown();
         try {
             const leader = this.#id;
             const tell = async (event, offset) => {
@@ -129,12 +135,16 @@ export class Tab {
             this.#host = await Host.start({ ...this.#options, told: this.#told, tell, recover: (error) => this.#recover(error) });
         }
         catch (error) {
+            this.#failedStarts += 1;
+            if (this.#failedStarts < LEADER_STARTS_MAX)
+                await this.#recover(asIrisError(error));
             if (this.#isResigning)
                 return this.#stepDown();
             await this.#stopped(asIrisError(error));
             this.#leader = undefined;
             return false;
         }
+        this.#failedStarts = 0;
         if (this.#leaving.signal.aborted) {
             await this.#host.stop();
             return false;
@@ -173,12 +183,12 @@ export class Tab {
         return true;
     }
     /**
-     * Resigns and returns `true` if a new start can mend a failure of the database. Of two tabs that have taken the lock away at the
-     * same time, the one that is left with it may be the one that the database refuses.
+     * Resigns and returns `true` if a new start can mend a failure of the database. A tab that wakes late may begin to lead although
+     * its lock was taken away, and the database then refuses the tab that has the lock.
      */
     #recover({ code }) {
         const mend = async () => {
-            const canGoOn = code === 'replaced' ? this.#lock?.isStolen : await this.#options.database.reopen?.();
+            const canGoOn = code === 'replaced' ? this.#lock !== undefined : await this.#options.database.reopen?.();
             if (canGoOn)
                 this.#resign();
             return canGoOn === true;

@@ -8,16 +8,18 @@
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
 import { BrowserFileStore, FILE_STORES } from './files/store.js';
+import { isFrozen, watchFreezing } from './freezing.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
 import { openEngine, openUnchanged, readHeritage, type Heritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 import { abort, answer, completion } from './requests.js';
 import type { Database } from './storage.js';
-import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
-import type { FailedSend, KnownSend, Read, StoredEntry, Waiting } from './stores.js';
+import { applyOne, eventOf, isRead, isShown, keptKey, plain, putTargets, skipFormer, STORES, withFrom, withLastPositions } from './stores.js';
+import type { FailedSend, KnownSend, Read, StoredEntry } from './stores.js';
 import { scan } from './table.js';
 import type { NamedEvent } from './types.js';
+import { entriesOf, type Waiting, type WaitingRow, WaitingRows } from './waiting.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
 interface Leadership {
@@ -36,6 +38,9 @@ export class BrowserDatabase implements Database {
   #reopened: Promise<boolean> | undefined;
   #isReopening = false;
   #isClosed = false;
+  /** The transactions that have not ended. */
+  readonly #running = new Set<IDBTransaction>();
+  readonly #endWatch = watchFreezing({ freeze: () => this.#running.size > 0 && this.#letGo(), resume: () => void this.reopen() });
   /** `former` may have ids. */
   #hasFormer = true;
   #leadership: Leadership | undefined;
@@ -74,21 +79,21 @@ export class BrowserDatabase implements Database {
       answer<number | undefined>(store('counters').get('lastNumber')),
       answer<Unsent[]>(store('unsent').getAll()),
       answer<Settled[]>(store('settled').getAll()),
-      answer<Waiting[]>(store('waiting').getAll()),
+      answer<WaitingRow[]>(store('waiting').getAll()),
       entries<With>(store('targets')),
       entries<number>(store('readMarks')),
       entries<StoredKey>(store('keys')),
       answer(store('former').getAllKeys(null, 1)),
     ]);
     this.#hasFormer = former.length > 0;
-    const undelivered = await Promise.all(
-      waiting.map(async (entry): Promise<Undelivered> => {
-        if ('event' in entry) return entry;
-        const found = await answer<StoredEntry | undefined>(store('messages').get([entry.conversation, entry.seq]));
-        if (!found) throw new IrisError('database_failed', 'an undelivered message is missing');
-        return { offset: entry.offset, event: eventOf(found) };
-      }),
-    );
+    const whole = async (entry: Waiting, row: WaitingRow): Promise<Undelivered[]> => {
+      if ('event' in entry) return [entry];
+      const found = await answer<StoredEntry | undefined>(store('messages').get([entry.conversation, entry.seq]));
+      // Release 0.3 erases a message without looking for it among the earlier ones of a row.
+      if (!found && entry.offset === row.offset) throw new IrisError('database_failed', 'an undelivered message is missing');
+      return found ? [{ offset: entry.offset, event: eventOf(found) }] : [];
+    };
+    const undelivered = (await Promise.all(waiting.flatMap((row) => entriesOf(row).map((entry) => whole(entry, row))))).flat();
     return {
       cursor: cursor ?? 0,
       fingerprint: fingerprint ?? null,
@@ -141,12 +146,15 @@ export class BrowserDatabase implements Database {
       if (key) transaction.objectStore('keys').put(key, name);
       else transaction.objectStore('keys').delete(name);
     }
-    for (const operation of operations) {
+    putTargets(transaction, operations);
+    const waiting = new WaitingRows(transaction);
+    for (const operation of withLastPositions(operations)) {
       if (operation.type === 'put_keys') continue;
-      await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
+      await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, waiting, operation));
       if (operation.type === 'start_over' || operation.type === 'erase') this.#hasFormer = true;
-      if (operation.type === 'put_received' && this.#hasFormer) await skipFormer(transaction, operation, found.repeated);
+      if (operation.type === 'put_received' && this.#hasFormer) await skipFormer(transaction, waiting, operation, found.repeated);
     }
+    waiting.flush();
   }
 
   /** Returns the last value that the operations give to each key, encrypted. */
@@ -231,6 +239,7 @@ export class BrowserDatabase implements Database {
 
   close(): void {
     this.#isClosed = true;
+    this.#endWatch();
     this.#engine.close();
   }
 
@@ -248,6 +257,12 @@ export class BrowserDatabase implements Database {
     return engine;
   }
 
+  /** Keeps a frozen page from blocking the database of other tabs. To this tab it looks as if the browser had dropped it. */
+  #letGo(): void {
+    for (const transaction of this.#running) abort(transaction);
+    this.#engine.close();
+  }
+
   #isConnected(): boolean {
     try {
       this.#engine.transaction('counters').abort();
@@ -263,8 +278,12 @@ export class BrowserDatabase implements Database {
 
   /** Throws if the database was deleted, or the browser has closed it. */
   #transaction(names: readonly string[], mode: IDBTransactionMode, durability: IDBTransactionDurability = 'strict'): IDBTransaction {
+    if (isFrozen()) this.#letGo();
     try {
-      return this.#engine.transaction(names, mode, { durability });
+      const transaction = this.#engine.transaction(names, mode, { durability });
+      this.#running.add(transaction);
+      for (const end of ['complete', 'abort']) transaction.addEventListener(end, () => this.#running.delete(transaction));
+      return transaction;
     } catch (error) {
       throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));
     }

@@ -57,7 +57,7 @@ export type Item =
     webhook: string;
     text: string;
     /** The whole text, cut at its links. Missing if it has none. */
-    pieces?: Array<Piece>;
+    linked_text?: Array<Piece>;
   })
   /** `from` has added a webhook. */
   | (ItemHead & { type: 'webhook_added'; webhook: string })

@@ -10,7 +10,8 @@ import type { Change, Content, Entry, Flags, Marks, Policy, Refusal, Role, Targe
 import { CONVERSION_ROWS_MAX, OLD_TAB_MS_MAX } from './limits.js';
 import type { MachineEvent, Outcome, SendReference, Settled, Unsent } from './machine.js';
 import { answer } from './requests.js';
-import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
+import type { FailedSend, KnownSend, StoredEntry } from './stores.js';
+import type { Waiting } from './waiting.js';
 
 type OldPeer = { user: string } | { group: string };
 

@@ -19,8 +19,6 @@ export interface LeadLockOptions {
 }
 
 export class LeadLock {
-  /** `true` if this tab has taken its lock away from another. */
-  isStolen = false;
   readonly #options: LeadLockOptions;
   /** Questions since the last sign of life. They are counted, because a tab that was busy itself has not listened. */
   #unanswered = 0;
@@ -49,10 +47,8 @@ export class LeadLock {
     };
     const steal = (error: unknown): Promise<T> => {
       if (leading || leaving.aborted || !waiting.signal.aborted) throw error;
-      this.isStolen = true;
       return locks.request(name, { steal: true }, begin) as Promise<T>;
     };
-    this.isStolen = false;
     this.heard();
     try {
       return await locks.request(name, { signal: waiting.signal }, begin).catch(steal);

@@ -37,6 +37,8 @@ export const CALLS_MAX = 1_024;
 /** Milliseconds between two questions of a visible tab to the leader, and the unanswered ones after which it takes over. */
 export const LEADER_CHECK_MS = 1_000;
 export const LEADER_CHECKS_MAX = 3;
+/** Starts in a row that a leader tries if the database is lost during each. */
+export const LEADER_STARTS_MAX = 3;
 /** Rows that the conversion of an earlier layout, or another pass over all messages, has in memory at once. */
 export const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */

@@ -7,15 +7,13 @@ import { SETTLED_KEYS_MAX } from './limits.js';
 import type { Erased, KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 import { answer } from './requests.js';
 import { changeTable } from './table.js';
+import type { Waiting, WaitingRows } from './waiting.js';
 
 /**
  * A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. `raw` is for the machine,
  * and applications get no entry that is `hidden`, such as an edit.
  */
 export type StoredEntry = Entry & { offset?: number; raw?: string; hidden?: true };
-
-/** An entry that the application has not processed. Of a message only the key: the rest is in its own store. */
-export type Waiting = Undelivered | { offset: number; conversation: string; seq: number };
 
 /** A send that has failed for good, until the application sends it again or discards it. */
 export interface FailedSend {
@@ -58,8 +56,26 @@ export function isRead(operation: StoreOperation): operation is Read {
   return operation.type === 'find_kept' || operation.type === 'scan' || operation.type === 'read_messages';
 }
 
-/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
-export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined {
+/** Returns the operations without the positions that the last one replaces. Each turn stores its own, and a transaction has many turns. */
+export function withLastPositions(operations: readonly StoreOperation[]): readonly StoreOperation[] {
+  const last = new Map(operations.map((operation) => [operation.type, operation]));
+  return operations.filter((operation) => {
+    if (operation.type !== 'set_shown' && operation.type !== 'set_cursor') return true;
+    const later = last.get(operation.type) as typeof operation;
+    return operation === later || operation.offset > later.offset;
+  });
+}
+
+/** Stores the target of each conversation that has a message among the operations. */
+export function putTargets(transaction: IDBTransaction, operations: readonly StoreOperation[]): void {
+  const entries = operations.flatMap((operation) => ('event' in operation ? (entryOf(operation.event) ?? []) : []));
+  for (const [conversation, entry] of new Map(entries.map((entry) => [entry.conversation, entry]))) {
+    transaction.objectStore('targets').put(withOf(entry), conversation);
+  }
+}
+
+/** Applies an operation, except for {@link putTargets}. If it returns a promise, the next operation has to wait for that. */
+export function applyOne(transaction: IDBTransaction, waiting: WaitingRows, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined {
   const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);
   switch (operation.type) {
     case 'put_unsent': {
@@ -81,8 +97,7 @@ export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOp
     case 'put_received': {
       const { offset, event } = operation;
       const entry = putEntry(transaction, event, offset);
-      const waiting = entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event };
-      store('waiting').put(waiting satisfies Waiting);
+      waiting.add(entry ? { offset, conversation: entry.conversation, seq: entry.seq } : { offset, event });
       break;
     }
     case 'put_decrypted':
@@ -94,16 +109,15 @@ export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOp
       store('readMarks').delete(keyOf(operation.target));
       break;
     case 'set_shown':
-      store('waiting').delete(IDBKeyRange.upperBound(operation.offset));
-      break;
+      return waiting.dropUpTo(operation.offset);
     case 'set_cursor':
       store('counters').put(operation.offset, 'cursor');
       store('counters').put(operation.fingerprint, 'fingerprint');
       break;
     case 'start_over':
-      return startOver(transaction, operation.at);
+      return startOver(transaction, waiting, operation.at);
     case 'erase':
-      return erase(transaction, operation.messages);
+      return erase(transaction, waiting, operation.messages);
     default:
       changeTable(store('timeline'), operation);
   }
@@ -116,7 +130,6 @@ function putEntry(transaction: IDBTransaction, event: MachineEvent, offset?: num
   if (!entry) return undefined;
   const stored: StoredEntry = offset === undefined ? entry : { ...entry, offset };
   transaction.objectStore('messages').put(stored);
-  transaction.objectStore('targets').put(withOf(entry), entry.conversation);
   return entry;
 }
 
@@ -129,9 +142,8 @@ async function putDecrypted(transaction: IDBTransaction, event: MachineEvent): P
 }
 
 /** Removes the messages from everywhere but the timeline, and the copies of their files. */
-async function erase(transaction: IDBTransaction, erased: readonly Erased[]): Promise<void> {
+async function erase(transaction: IDBTransaction, waiting: WaitingRows, erased: readonly Erased[]): Promise<void> {
   const messages = transaction.objectStore('messages');
-  const waiting = transaction.objectStore('waiting');
   const former = transaction.objectStore('former');
   const rows = await Promise.all(erased.map(({ conversation, seq }) => answer<StoredEntry | undefined>(messages.get([conversation, seq]))));
   const names = new Set(erased.map(({ conversation, id, from }) => `${conversation} ${id} ${from}`));
@@ -144,7 +156,7 @@ async function erase(transaction: IDBTransaction, erased: readonly Erased[]): Pr
     former.delete(keptKey(message));
     if (message.file !== null) dropCopy(transaction, message.file);
   }
-  for (const { offset } of (await answer<Waiting[]>(waiting.getAll())).filter(waitsForErased(names, dropped))) waiting.delete(offset);
+  for (const { offset } of (await waiting.unpack()).filter(waitsForErased(names, dropped))) transaction.objectStore('waiting').delete(offset);
 }
 
 /** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
@@ -157,16 +169,16 @@ export function waitsForErased(names: ReadonlySet<string>, dropped: readonly Ent
  * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
  * before this is committed, so no newer message is dropped.
  */
-async function startOver(transaction: IDBTransaction, at: number): Promise<void> {
-  const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
+async function startOver(transaction: IDBTransaction, waiting: WaitingRows, at: number): Promise<void> {
+  const messages = transaction.objectStore('messages');
   transaction.objectStore('counters').put(at, 'base');
   transaction.objectStore('readMarks').clear();
-  for (const entry of await answer<Waiting[]>(waiting.getAll())) {
+  for (const entry of await waiting.unpack()) {
     if ('event' in entry) continue;
     const found = await answer<StoredEntry | undefined>(messages.get([entry.conversation, entry.seq]));
-    if (found) waiting.put({ offset: entry.offset, event: eventOf(found) } satisfies Waiting);
+    if (found) transaction.objectStore('waiting').put({ offset: entry.offset, event: eventOf(found) } satisfies Waiting);
   }
-  waiting.put({ offset: at, event: { restored: {} } } satisfies Waiting);
+  waiting.add({ offset: at, event: { restored: {} } });
   await dropMessages(transaction);
 }
 
@@ -198,15 +210,15 @@ export function formerKey(entry: Entry): string {
   return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
 }
 
-/** Removes a message from those that wait for the application if it was received before the server was restored. */
-export async function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): Promise<void> {
+/** Removes the message that was just added from those that wait for the application if it was received before the server was restored. */
+export async function skipFormer(transaction: IDBTransaction, waiting: WaitingRows, { offset, event }: Undelivered, repeated: number[]): Promise<void> {
   const entry = entryOf(event);
   if (!entry) return;
   const former = transaction.objectStore('former');
   const found = await Promise.all([entry.id, formerKey(entry)].map((key) => answer(former.getKey(key))));
   if (found.every((key) => key === undefined)) return;
   repeated.push(offset);
-  transaction.objectStore('waiting').delete(offset);
+  waiting.dropLastMessage();
   transaction.objectStore('messages').put(entry satisfies StoredEntry);
 }
 

@@ -37,7 +37,7 @@ const TYPE_TIMER: u64 = 5;
 const TYPE_UNKNOWN: u64 = 0;
 
 /// The text of an edit that removes a caption: a space without width. Release 0.3 takes an edit without a text for malformed.
-const NO_CAPTION: &str = "\u{200b}";
+pub(super) const NO_CAPTION: &str = "\u{200b}";
 
 const FILE_ID: u64 = 0;
 const FILE_KEY: u64 = 1;

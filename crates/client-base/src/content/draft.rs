@@ -39,7 +39,7 @@ impl Draft {
         Self::new(Content::Message { text: text.to_owned(), reply_to, file, lifetime: None }).to_body()
     }
 
-    /// Returns a text or a file that is marked as forwarded. Unlike a mere text, it needs an encrypted conversation.
+    /// Returns a text or a file that is marked as forwarded. A text loses the mark in a conversation without encryption.
     ///
     /// # Errors
     /// [`ContentError`] if the message is empty or too long.
@@ -47,8 +47,12 @@ impl Draft {
         if text.is_empty() && file.is_none() {
             return Err(ContentError::Empty);
         }
-        let content = Content::Message { text: text.to_owned(), reply_to: None, file, lifetime: None };
-        Self { is_forwarded: true, ..Self::new(content) }.to_body()
+        let content =
+            Content::Message { text: text.to_owned(), reply_to: None, file: file.clone(), lifetime: None };
+        // The longest texts leave no room for the mark.
+        Self { is_forwarded: true, ..Self::new(content) }
+            .to_body()
+            .or_else(|_| Self::message(text, None, file))
     }
 
     /// Returns the edit that takes the caption from a file of this user. It fails later for a message without a file.

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use iris_types::{Body, BodyKind, Shown, Timestamp, UserId};
 
-use super::cbor::is_forwarded;
+use super::cbor::{NO_CAPTION, is_forwarded};
 use super::file::FileInfo;
 use super::model::{Content, Reference};
 use super::text::{member_named, mentions};
@@ -111,6 +111,10 @@ pub fn show(body: &mut Body) {
 pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
     let text = match content {
         Content::Message { text, file: Some(file), .. } if text.is_empty() => file.name.clone(),
+        // A body needs a text. Release 0.3 can edit a message without a file to this character.
+        Content::Message { text, .. } | Content::Edit { text, .. } if text.is_empty() => {
+            NO_CAPTION.to_owned()
+        }
         Content::Message { text, .. } | Content::Edit { text, .. } => text.clone(),
         Content::Unknown { text, .. } => text.clone().unwrap_or_default(),
         Content::Reaction { emoji, .. } => emoji.concat(),

@@ -13,7 +13,7 @@ use iris_client_json::{
     BadCommand, Command, CommandError, Dispatched, HookCommand, Place, dispatch, reference_bytes,
 };
 use iris_types::ErrorCode;
-use iris_types::limits::QUERIES_MAX;
+use iris_types::limits::{CLIENT_WINDOW, QUERIES_MAX};
 use serde_json::{Map, Value};
 
 use super::Script;
@@ -90,19 +90,31 @@ impl<O: Output> Script<O> {
         Ok(Attempt::Made)
     }
 
-    /// Has the client core carry out a command. Returns when a new message is stored.
+    /// Waits until all messages so far are stored.
+    pub(super) async fn await_store(&mut self) -> Result<()> {
+        if let Some(storing) = self.storing.take() {
+            storing.stored().await?;
+        }
+        Ok(())
+    }
+
+    /// Has the client core carry out a command. Once the outbox has a whole window, each further message waits for its commit,
+    /// so that a program which writes faster than the server takes does not fill the outbox.
     async fn dispatch(&mut self, command: Command, reference: Option<Value>) -> Result<Attempt> {
         let revokes_itself =
             matches!(&command, Command::Ask(query) if tally::revoked_device(query) == Some(&self.device));
         let stored_reference = reference.clone();
         let dispatched = self.client.with_core(
-            move |core, now| dispatch(command, stored_reference.as_ref(), core, now),
-            |dispatched| match dispatched {
+            move |core, now| (dispatch(command, stored_reference.as_ref(), core, now), core.unsettled()),
+            |(dispatched, _)| match dispatched {
                 Ok(Dispatched::Message(number)) => Some(*number),
                 _ => None,
             },
         );
-        match dispatched.await? {
+        let ((dispatched, unsettled), storing) = dispatched.await?;
+        self.storing = storing.or(self.storing.take());
+        match dispatched {
+            Ok(Dispatched::Message(_)) if unsettled > CLIENT_WINDOW => self.await_store().await?,
             Ok(Dispatched::Message(_)) => {}
             Ok(Dispatched::Query(number)) => {
                 if revokes_itself {

@@ -70,7 +70,7 @@ impl ClientCore {
     ) -> Option<Content> {
         let content = change_in(body)?;
         if matches!(content, Content::Edit { .. } | Content::Deletion { .. }) {
-            self.queries.forget_edits();
+            self.queries.forget_edits(Some(conversation), &self.config.user);
         }
         self.apply_change(conversation, from, id, &content, body, now);
         Some(content)

@@ -35,13 +35,14 @@ impl ClientCore {
         self.encryption.as_ref()?.timers.lifetime(conversation)
     }
 
-    /// Returns the body of a new message with the lifetime of its conversation's timer.
+    /// Returns the body of a new message with the lifetime of its conversation's timer. A client that does not encrypt has no
+    /// timers, and no marks.
     ///
     /// # Errors
     /// [`ContentError::TooLong`] if the message leaves no room for the lifetime. Without it, only the server would end it.
     pub(super) fn with_lifetime(&self, to: &Target, body: &Body) -> Result<Body, ContentError> {
         if self.encryption.is_none() {
-            return Ok(body.clone());
+            return Ok(without_mark(body).unwrap_or_else(|| body.clone()));
         }
         let lifetime =
             self.outbox.unsent_timer(to).unwrap_or_else(|| self.timer(to.conversation(&self.config.user)));
@@ -274,6 +275,16 @@ fn for_old_server(draft: Draft) -> Result<Body, Incomplete> {
     match draft.content {
         Content::Message { text, reply_to: None, file: None, .. } => Ok(Draft::message(&text, None, None)?),
         _ => Err(ContentError::OldServer.into()),
+    }
+}
+
+/// Returns a forwarded text as a plain one, which has no room for the mark. Returns `None` for all other bodies.
+pub(super) fn without_mark(body: &Body) -> Option<Body> {
+    match Draft::of(body).filter(|draft| draft.is_forwarded)?.content {
+        Content::Message { text, reply_to: None, file: None, lifetime: None } => {
+            Draft::message(&text, None, None).ok()
+        }
+        _ => None,
     }
 }
 

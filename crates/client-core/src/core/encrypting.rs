@@ -29,7 +29,13 @@ impl ClientCore {
                 return Form::TakeBack(super::take_back::body_of(&statement, &place.unsent.body));
             }
             Outbound::Plain if place.unsent.body.kind() != BodyKind::DRAFT => return Form::Plain,
-            Outbound::Plain => self.fail(number, ContentError::NotEncrypted),
+            Outbound::Plain => match super::drafts::without_mark(&place.unsent.body) {
+                Some(text) => {
+                    self.outbox.replace_body(number, text, &mut self.outputs);
+                    return Form::Plain;
+                }
+                None => self.fail(number, ContentError::NotEncrypted),
+            },
             Outbound::Encrypt => self.encrypt(&place.unsent.clone(), now),
             Outbound::Wait => self.outbox.wait_for_keys(&place.unsent.to.clone()),
         }

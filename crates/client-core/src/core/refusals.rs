@@ -146,7 +146,7 @@ impl ClientCore {
             if let Some((keys, mut turn)) = self.keys_at(now) {
                 keys.server_restored(&mut turn);
             }
-            self.queries.forget_edits();
+            self.queries.forget_edits(None, &self.config.user);
             self.read_marks.clear(refusal, &mut self.outputs);
         }
         has_entries

@@ -40,8 +40,9 @@ impl ClientCore {
     }
 
     /// Starts a query about the timeline. Its answer has all messages whose events the application has got. While the device
-    /// catches up on more than [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them, a page has what is folded so
-    /// far, unless its anchor is [`crate::Anchor::After`] or [`crate::Anchor::AroundMessage`].
+    /// catches up on several pages of its inbox, or on more than [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`]
+    /// messages, a page has what is folded so far, unless its anchor is [`crate::Anchor::After`] or
+    /// [`crate::Anchor::AroundMessage`].
     ///
     /// # Errors
     /// [`QueryError`] if too many queries are open, or if the client has no timeline.

@@ -1,7 +1,7 @@
 //! Passes the pages of a history query to the application, one at a time.
 
-use iris_types::Timestamp;
 use iris_types::request::HistoryPage;
+use iris_types::{ConversationId, Timestamp, UserId};
 
 use super::{PendingQueries, QueryKind, State};
 use crate::history_read::HistoryRead;
@@ -43,13 +43,13 @@ impl PendingQueries {
         }
         if let Some(more) = step.ended {
             outputs.event(ClientEvent::HistoryEnd { query, with: with.clone(), count: read.count, more });
-            self.edits = Some((with, std::mem::take(&mut read.edits)));
+            self.edits.keep(with, std::mem::take(&mut read.edits));
             self.queries.remove(&query);
         }
     }
 
-    /// Forgets the edits that the last history query has found, because they may be deleted or incomplete.
-    pub(crate) fn forget_edits(&mut self) {
-        self.edits = None;
+    /// Forgets the edits that history queries have found in a conversation, or in all, because they may be deleted or incomplete.
+    pub(crate) fn forget_edits(&mut self, only: Option<ConversationId>, me: &UserId) {
+        self.edits.retain(|with| only.is_some_and(|only| with.conversation(me) != only));
     }
 }

@@ -97,6 +97,37 @@ fn page(world: &mut World, from: HistoryFrom, limit: u64) -> (Vec<HistoryEntry>,
 }
 
 #[test]
+fn paging_through_two_chats_in_turn_reads_no_more_than_one_after_the_other() {
+    const MESSAGES: u64 = 40;
+    let mut world = world_with_timelines(&["alice", "bob", "carol"]);
+    for number in 0..MESSAGES {
+        for other in ["alice", "carol"] {
+            write(&mut world, BOB, &to(other), &number.to_string());
+        }
+    }
+    world.calm();
+    world.server.page_items = 4;
+    let mut reads_of = |pages: &[(u64, &str)]| {
+        let before = world.server.history_reads;
+        for (after, other) in pages {
+            let query = HistoryQuery {
+                with: to(other),
+                from: HistoryFrom::After(Seq(*after)),
+                limit: NonZeroU64::new(4).unwrap(),
+            };
+            world.ask(BOB, Query::History(query));
+        }
+        world.server.history_reads - before
+    };
+    let mut pages =
+        Vec::from_iter((0..MESSAGES).step_by(4).flat_map(|after| [(after, "alice"), (after, "carol")]));
+    let in_turn = reads_of(&pages);
+    pages.sort_by_key(|(_, other)| *other);
+    assert_eq!(in_turn, reads_of(&pages));
+    assert!(in_turn <= 3 * pages.len(), "{in_turn} reads");
+}
+
+#[test]
 fn reply_and_file_reach_applications_as_texts_with_details() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let question = write(&mut world, BOB, &to("alice"), "lunch?");
@@ -143,6 +174,8 @@ fn content_never_leaves_without_encryption() {
         let first = write(&mut world, at, &to(other), "plain");
         let outcome = send(&mut world, at, &to(other), Draft::message("secret", Some(first), None).unwrap());
         assert_eq!(failure(outcome), ContentError::NotEncrypted.into());
+        let forwarded = send(&mut world, at, &to(other), Draft::forwarded("plain", None).unwrap());
+        assert!(matches!(forwarded, Outcome::Sent { .. }), "a forwarded text only loses its mark");
     }
     assert!(world.server.sends.iter().all(|send| send.body == text("plain")));
 }

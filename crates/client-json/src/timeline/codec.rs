@@ -179,8 +179,8 @@ fn change_kind(from: &UserId, body: &Body) -> items::ItemKind {
             _ => {
                 let text = hooks::text_of(&change);
                 let parts = link_pieces(&text);
-                let pieces = parts.iter().any(|piece| piece.link.is_some()).then(|| pieces(&parts));
-                items::ItemKind::Notice { webhook, text, pieces }
+                let linked_text = parts.iter().any(|piece| piece.link.is_some()).then(|| pieces(&parts));
+                items::ItemKind::Notice { webhook, text, linked_text }
             }
         };
     }

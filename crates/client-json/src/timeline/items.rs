@@ -109,7 +109,7 @@ pub enum ItemKind {
         /// The whole text, cut at its links. Missing if it has none.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(test, ts(optional))]
-        pieces: Option<Vec<Piece>>,
+        linked_text: Option<Vec<Piece>>,
     },
     /// `from` has added a webhook.
     WebhookAdded {

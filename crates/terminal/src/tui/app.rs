@@ -336,8 +336,9 @@ impl App {
             if message.seq > thread.read {
                 thread.unread += 1;
             }
-            let is_mention =
-                !is_blocked && Details::of(&message.body, message.sent_at).mentions.contains(&self.me);
+            let mentions = Details::of(&message.body, message.sent_at).mentions;
+            let is_me = |user: &UserId| user.as_str().eq_ignore_ascii_case(self.me.as_str());
+            let is_mention = !is_blocked && mentions.iter().any(is_me);
             if is_mention {
                 thread.mention = message.seq;
             }

@@ -2,6 +2,10 @@
 
 /// Maximum number of rows that the timeline folds, searches or erases in one step. Queries run between the steps.
 pub const TIMELINE_BATCH_ROWS: usize = 256;
+/// Maximum number of arrivals that share a row of the intake. With the longest texts, such a row has 1 MiB.
+pub const TIMELINE_ROW_ARRIVALS_MAX: usize = 32;
+/// Maximum number of rows of the intake that one step reads.
+pub const TIMELINE_INTAKE_ROWS_MAX: usize = 32;
 /// Maximum number of arrivals whose folding a page waits for. A device that catches up on a longer inbox shows what it
 /// has, and withholds its acknowledgements, because storing further entries would delay each read.
 pub const TIMELINE_AWAITED_ARRIVALS_MAX: u64 = 512;

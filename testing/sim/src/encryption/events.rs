@@ -87,9 +87,13 @@ impl World {
             }
             ClientEvent::Conversations { items, .. } => _ = self.encryption.cells.lists.insert(index, items),
             ClientEvent::Gap { .. } => device.complete_from = None,
-            ClientEvent::ServerRestored { .. } if self.encryption.is_restored => device.last_shown.clear(),
+            ClientEvent::ServerRestored { .. } if self.encryption.is_restored => {
+                device.last_shown.clear();
+                device.stubs.clear();
+            }
             ClientEvent::ServerRestored { .. } if self.encryption.attacker.is_active => {
                 device.last_shown.clear();
+                device.stubs.clear();
                 self.encryption.attacker.alarmed.insert(index);
             }
             ClientEvent::ServerRestored { .. } => {

@@ -35,7 +35,7 @@ impl World {
                     || device
                         .stubs
                         .get(&message.id)
-                        .is_some_and(|offset| *offset <= process.database.cursor())
+                        .is_some_and(|offset| *offset <= process.database.server_cursor())
             });
             if !has_reached && scenario.messages.was_member(message.conversation, &user, message.seq) {
                 scenario.unreached.insert((user.clone(), message.id));

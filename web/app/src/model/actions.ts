@@ -69,7 +69,7 @@ export async function saveEdit(app: App, chat: Chat): Promise<void> {
 /** Sends a message's text and file to other chats, as new messages of the user with a mark. `cancellation` ends what has not left yet. */
 export async function forward(app: App, from: Chat, item: MessageItem, chats: readonly Chat[], cancellation: AbortSignal): Promise<void> {
   for (const to of chats) {
-    await (item.file ? forwardFile(app, item, from, to, cancellation) : app.iris.send({ ...to.target, text: item.text, forwarded: canSendRich(app, to) }));
+    await (item.file ? forwardFile(app, item, from, to, cancellation) : app.iris.send({ ...to.target, text: item.text, forwarded: true }));
     cancellation.throwIfAborted();
   }
 }

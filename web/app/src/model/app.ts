@@ -475,6 +475,7 @@ export class App {
       if (!this.session.isAccount) await this.profile.keep(this.session);
       const drafts = [...this.chats.value.values()].filter(({ draft }) => draft.value !== '');
       await Promise.all(drafts.map(({ key, draft }) => this.profile.keepDraft(this.user, key, draft.value)));
+      await this.#draftParts.keepAll();
     });
     location.reload();
   }

@@ -25,6 +25,8 @@ export class DraftParts {
   readonly #kept = new Map<Chat, Kept>();
   /** Stored files that are being examined, and are not in their chat yet. */
   readonly #recalled = new Set<File>();
+  /** The parts that another tab has changed since {@link recall} has read them, each as its chat and name. */
+  #outdated: Set<string> | undefined;
   #lastFile = 0;
   #isClosed = false;
 
@@ -42,25 +44,40 @@ export class DraftParts {
   /** Gives the chats the parts that the profile has. */
   async recall(): Promise<void> {
     const app = this.#app;
+    const outdated = new Set<string>();
+    this.#outdated = outdated;
     for (const { chat: key, name, part } of await app.profile.draftParts(app.user)) {
+      if (outdated.has(`${key} ${name}`)) continue;
       const chat = app.chatOf(key);
       if (part instanceof File) {
         this.#keptOf(chat).files.set(part, name);
         this.#recalled.add(part);
         await chat.offer.take(app, [part]);
         this.#recalled.delete(part);
+        if (outdated.has(`${key} ${name}`)) this.heard(chat, name, undefined);
       } else await this.#show(chat, part);
+    }
+    this.#outdated = undefined;
+  }
+
+  /** Writes all parts again, when the browser's storage was deleted under the open page. */
+  async keepAll(): Promise<void> {
+    const { profile, user } = this.#app;
+    for (const [{ key }, { subject, files }] of this.#kept) {
+      if (subject !== '{}') await profile.keepDraftPart(user, key, SUBJECT, JSON.parse(subject) as DraftSubject);
+      for (const [file, name] of files) await profile.keepDraftPart(user, key, name, file);
     }
   }
 
   /** Takes the change of a part that another tab has made, and keeps. */
   heard(chat: Chat, name: string, part: DraftSubject | undefined): void {
+    this.#outdated?.add(`${chat.key} ${name}`);
     if (name === SUBJECT) {
       this.#show(chat, part ?? {}).catch(report);
       return;
     }
     const offered = chat.offer.files.value.find(({ file }) => this.#keptOf(chat).files.get(file) === name);
-    if (offered) chat.offer.leaveOut(offered);
+    if (offered) chat.offer.withdraw(offered);
   }
 
   /** Writes nothing any more. */

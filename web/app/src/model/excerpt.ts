@@ -14,7 +14,7 @@ export interface Part {
   isMatch: boolean;
 }
 
-/** Returns the first match of each word and phrase of `typed`, whatever their accents and capitals, in the order of the text. */
+/** Returns the first match of each word and phrase of `typed`, whatever their accents and capitals. They ascend, and neighbours are one. */
 export function matchesIn(characters: readonly string[], typed: string): Match[] {
   const folded = characters.map((character) => searchable(character).replace(/\s/, ' '));
   const text = folded.join('');
@@ -26,7 +26,13 @@ export function matchesIn(characters: readonly string[], typed: string): Match[]
     const end = Math.max((origins[offset + term.length - 1] ?? 0) + 1, origins[offset + term.length] ?? characters.length);
     return [[origins[offset] ?? 0, end]];
   });
-  return matches.sort(([one], [other]) => one - other);
+  const joined: Match[] = [];
+  for (const [start, end] of matches.sort(([one], [other]) => one - other)) {
+    const last = joined.at(-1);
+    if (last && characters.slice(last[1], start).every((character) => character.trim() === '')) last[1] = Math.max(last[1], end);
+    else joined.push([start, end]);
+  }
+  return joined;
 }
 
 /** Returns the text around the first match of `typed`. Without one, the text's beginning. */
@@ -40,8 +46,8 @@ export function excerptOf(text: string, typed: string): Part[] {
   const parts = [{ text: first > BEFORE_MAX ? `…${before.replace(/^\S* /, '')}` : before, isMatch: false }];
   let done = first;
   for (const [start, end] of matches) {
-    parts.push({ text: between(done, start), isMatch: false }, { text: between(Math.max(done, start), end), isMatch: true });
-    done = Math.max(done, end);
+    parts.push({ text: between(done, start), isMatch: false }, { text: between(start, end), isMatch: true });
+    done = end;
   }
   return [...parts, { text: between(done, last), isMatch: false }].filter((part) => part.text !== '');
 }

@@ -65,6 +65,13 @@ export class Offer {
     this.#remove(offered);
   }
 
+  /** Takes out a file that another tab has sent or dropped. That tab tells what has become of the caption. */
+  withdraw(offered: Offered): void {
+    offered.cancellation.abort();
+    this.files.value = this.files.value.filter((one) => one !== offered);
+    if (this.files.value.length === 0) this.isOpen.value = false;
+  }
+
   /** Closes the dialog, and keeps the files for later. During a Send it is a way out like any other. */
   putAside(): void {
     if (this.#sending.length > 0 && this.isOpen.value) this.discard();

@@ -205,6 +205,15 @@ export class Profile {
     return answer((await this.#read('preferences')).getAll(draftPartsOf(user)));
   }
 
+  /** Deletes the parts of drafts of users who are signed out. A sign-out by release 0.3 leaves them behind. */
+  async dropOrphanedDraftParts(): Promise<void> {
+    const keys = await answer((await this.#read('preferences')).getAllKeys());
+    const owners = new Set(keys.flatMap((key) => (Array.isArray(key) && key[1] === DRAFT_PARTS ? [String(key[0])] : [])));
+    for (const user of owners) {
+      if (!(await this.session(user))) await this.#write('preferences', (store) => store.delete(draftPartsOf(user)));
+    }
+  }
+
   /** Keeps or deletes a part of a draft. Other tabs are told of all but a new file. */
   async keepDraftPart(user: string, chat: string, name: string, part: DraftSubject | File | undefined): Promise<void> {
     if (!(part instanceof File)) this.#tell({ kind: 'draftPart', user, chat, name, part });

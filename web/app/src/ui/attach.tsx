@@ -72,8 +72,9 @@ function Upload({ app, upload }: { app: App; upload: Transfer }): JSX.Element {
   );
 }
 
-/** Files of the draft whose dialog was left by Back or by a reload. */
-function PutAside({ chat: { offer } }: { chat: Chat }): JSX.Element {
+/** Files of the draft whose dialog was closed. Where one can no longer write, they can only be discarded. */
+export function PutAside({ chat: { offer }, isWritable = true }: { chat: Chat; isWritable?: boolean }): JSX.Element | null {
+  if (offer.files.value.length === 0) return null;
   const names = offer.files.value.map(({ file }) => harmless(file.name));
   const open = (): void => {
     offer.isOpen.value = true;
@@ -84,9 +85,11 @@ function PutAside({ chat: { offer } }: { chat: Chat }): JSX.Element {
         <strong dir="auto">{names.join(', ')}</strong>
         <small>{t('files-put-aside', { count: names.length })}</small>
       </span>
-      <button type="button" class="link" onClick={open}>
-        {t('files-continue')}
-      </button>
+      {isWritable && (
+        <button type="button" class="link" onClick={open}>
+          {t('files-continue')}
+        </button>
+      )}
       <IconButton icon="trash" label={t('files-discard')} onClick={() => offer.discard()} />
     </div>
   );
@@ -101,8 +104,9 @@ function OfferDialog({ app, chat }: Props): JSX.Element {
   const hasMedia = files.some(({ isDrawn, cleaned }) => isDrawn || cleaned !== undefined);
   const located = files.filter(({ file, keepsLocation }) => keepsLocation && file.size <= FILE_BYTES_MAX).map(({ file }) => harmless(file.name));
   const hasPhoto = files.some(({ file, isDrawn }) => isDrawn && !/png|webp|gif/.test(file.type));
-  const close = (): void => offer.discard();
-  useOverlay(() => offer.putAside());
+  // Android's Back closes a dialog as Escape does, so only Cancel drops the files.
+  const close = (): void => offer.putAside();
+  useOverlay(close);
   useLayoutEffect(() => () => offer.putAside(), [offer]);
   const setCaption = (caption: string): void => {
     offer.caption.value = caption;
@@ -134,7 +138,7 @@ function OfferDialog({ app, chat }: Props): JSX.Element {
         {hasPhoto && <Switch label={t('files-full-quality')} hint={t('files-full-quality-hint')} on={isFull || asFile} set={setFull} disabled={attempts.isBusy || asFile} />}
         {hasMedia && <Switch label={t('files-as-file')} hint={t('files-as-file-hint')} on={asFile} set={setAsFile} disabled={attempts.isBusy} />}
         <div class="dialog-buttons">
-          <button type="button" class="button button-quiet" onClick={close}>
+          <button type="button" class="button button-quiet" onClick={() => offer.discard()}>
             {t('cancel')}
           </button>
           <button type="submit" class="button" disabled={files.every(({ file }) => file.size > FILE_BYTES_MAX)}>

@@ -1,11 +1,13 @@
 /** The chat that is open: head, messages, field. */
 
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName, isSuspended, refreshProfile } from '../model/directory.js';
 import { lastSeen } from '../model/format.js';
 import { t } from '../model/words.js';
+import { PutAside } from './attach.js';
 import { BotNote } from './bots.js';
 import { BusyBanner } from './busy.js';
 import { Composer } from './composer.js';
@@ -92,22 +94,32 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
       </div>
     );
   }
-  if (chat.standing.value === 'gone') return <p class="composer-note">{t('chat-gone')}</p>;
+  if (chat.standing.value === 'gone') return <Closed chat={chat}>{t('chat-gone')}</Closed>;
   if (chat.blocked.value) {
     return (
-      <p class="composer-note">
+      <Closed chat={chat}>
         {t('chat-blocked', { name: chat.name.value })}
         <button type="button" class="link" onClick={() => answer(() => app.iris.unblock(chat.user ?? ''))}>
           {t('chat-unblock')}
         </button>
-      </p>
+      </Closed>
     );
   }
-  if (!chat.isWritable) return <p class="composer-note">{t('chat-only-admins')}</p>;
+  if (!chat.isWritable) return <Closed chat={chat}>{t('chat-only-admins')}</Closed>;
   return (
     <>
       <Composer key={chat.key} app={app} chat={chat} />
       <DropZone app={app} chat={chat} />
+    </>
+  );
+}
+
+/** Stands in the place of the composer, and says why. */
+function Closed({ chat, children }: { chat: Chat; children: ComponentChildren }): JSX.Element {
+  return (
+    <>
+      <PutAside chat={chat} isWritable={false} />
+      <p class="composer-note">{children}</p>
     </>
   );
 }

@@ -25,7 +25,7 @@ export function WebhookNotice({ app, chat, item }: { app: App; chat: Chat; item:
       <span class="webhook-label">
         <Icon name="unlocked" size={13} /> <bdi>{harmless(item.webhook)}</bdi> · {t('webhook-label')}
       </span>
-      <PlainText text={item.text} pieces={item.pieces} />
+      <PlainText text={item.text} pieces={item.linked_text} />
       <span class="bubble-meta" title={fullTime(item.sent_at)}>
         {timeOfDay(item.sent_at)}
       </span>

@@ -1,12 +1,18 @@
 /** One HTTP request for a file. It ends when it makes no progress, however long it takes otherwise. */
-import { FILE_BYTES_PER_SECOND_MIN, FILE_STALL_MS_MAX } from '../limits.js';
+import { FILE_BYTES_PER_SECOND_MIN, FILE_PART_BYTES, FILE_STALL_MS_MAX } from '../limits.js';
+/** No answer is longer than a part. The rest is room for what its encryption adds. */
+const BODY_BYTES_MAX = 2 * FILE_PART_BYTES;
 /** Returns the answer with its whole body. `custom` is the application's own `fetch`, if it has one. */
 export async function request(given, custom) {
     const { url, ticket, body, progress } = given;
     const stalled = new AbortController();
-    const abort = () => stalled.abort();
     const startedAt = performance.now();
     let timer;
+    // An application's own `fetch` may ignore the signal, and the timer would then keep Node from ending.
+    const abort = () => {
+        clearTimeout(timer);
+        stalled.abort();
+    };
     // The system reports bytes as sent when they are in its buffers, which may hold a whole part.
     const waitFor = (sent) => {
         const drainedAt = startedAt + (1_000 * sent) / FILE_BYTES_PER_SECOND_MIN;
@@ -61,6 +67,10 @@ async function withBody(response, progress) {
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
         chunks.push(read.value);
         bytes += read.value.length;
+        if (bytes > BODY_BYTES_MAX) {
+            await reader.cancel();
+            throw new TypeError('the answer is longer than a part of a file');
+        }
         progress(bytes);
     }
     return new Response(bytes > 0 ? new Blob(chunks) : null, response);

@@ -1,6 +1,9 @@
 /** One HTTP request for a file. It ends when it makes no progress, however long it takes otherwise. */
 
-import { FILE_BYTES_PER_SECOND_MIN, FILE_STALL_MS_MAX } from '../limits.js';
+import { FILE_BYTES_PER_SECOND_MIN, FILE_PART_BYTES, FILE_STALL_MS_MAX } from '../limits.js';
+
+/** No answer is longer than a part. The rest is room for what its encryption adds. */
+const BODY_BYTES_MAX = 2 * FILE_PART_BYTES;
 
 /** As much of `fetch` as is used: the browser's, or another for tests and for Node. */
 export type Fetch = (url: string, request: RequestInit) => Promise<Response>;
@@ -19,9 +22,13 @@ export interface FileRequest {
 export async function request(given: FileRequest, custom: Fetch | undefined): Promise<Response> {
   const { url, ticket, body, progress } = given;
   const stalled = new AbortController();
-  const abort = (): void => stalled.abort();
   const startedAt = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
+  // An application's own `fetch` may ignore the signal, and the timer would then keep Node from ending.
+  const abort = (): void => {
+    clearTimeout(timer);
+    stalled.abort();
+  };
   // The system reports bytes as sent when they are in its buffers, which may hold a whole part.
   const waitFor = (sent: number): void => {
     const drainedAt = startedAt + (1_000 * sent) / FILE_BYTES_PER_SECOND_MIN;
@@ -74,6 +81,10 @@ async function withBody(response: Response, progress: (bytes: number) => void): 
   for (let read = await reader.read(); !read.done; read = await reader.read()) {
     chunks.push(read.value);
     bytes += read.value.length;
+    if (bytes > BODY_BYTES_MAX) {
+      await reader.cancel();
+      throw new TypeError('the answer is longer than a part of a file');
+    }
     progress(bytes);
   }
   return new Response(bytes > 0 ? new Blob(chunks) : null, response);

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use iris_types::limits::CODE_LANGUAGE_BYTES_MAX;
+use iris_types::limits::{CODE_LANGUAGE_BYTES_MAX, OPEN_FENCES_MAX};
 
 use super::styles::{BLOCK, HIDDEN, QUOTE, Styles};
 use super::{links, mentions, spans};
@@ -13,8 +13,7 @@ pub(super) fn read(styles: &mut Styles<'_>) {
     let text = styles.text;
     let mut start = 0;
     let mut follows_quote = false;
-    // After one fence without an end no other is tried, because each try goes through the rest of the text.
-    let mut may_have_block = true;
+    let mut open_fences = 0;
     while start < text.len() && !styles.is_full() {
         let rest = &text[start..];
         let line = rest.split('\n').next().unwrap_or(rest);
@@ -23,9 +22,9 @@ pub(super) fn read(styles: &mut Styles<'_>) {
         if let Some(quoted) = quoted {
             add_quote(styles, start..end, quoted.len(), follows_quote);
             read_line(styles, end - quoted.len()..end);
-        } else if may_have_block && opens_block(line) {
+        } else if open_fences < OPEN_FENCES_MAX && opens_block(line) {
             let block_end = read_block(styles, start);
-            may_have_block = block_end.is_some();
+            open_fences += usize::from(block_end.is_none());
             end = block_end.unwrap_or(end);
         } else {
             read_line(styles, start..end);
@@ -60,18 +59,18 @@ fn opens_block(line: &str) -> bool {
     line.starts_with(FENCE) && !line.trim_start_matches('`').contains('`')
 }
 
-/// Styles the block whose fence is at `start`, and returns the end of its closing fence. Returns `None` if it has none, or no code.
-/// People also write code on the lines of the fences, which then stays visible.
+/// Styles the block whose fence is at `start`, unless it has no code. Returns the end of the closing fence's line, `None`
+/// if there is none. People also write code on the lines of the fences, which then stays visible.
 fn read_block(styles: &mut Styles<'_>, start: usize) -> Option<usize> {
     let text = styles.text;
     let behind_fence = text[start..].trim_start_matches('`');
     let fence = &text[start..text.len() - behind_fence.len()];
     let (first_line, other_lines) = behind_fence.split_once('\n')?;
     let mut line_start = text.len() - other_lines.len();
-    let end = other_lines.split('\n').find_map(|line| {
+    let (end, line_end) = other_lines.split('\n').find_map(|line| {
         let end = line_start + line.trim_end().len();
         line_start += line.len() + 1;
-        line.trim_end().ends_with(fence).then_some(end)
+        line.trim_end().ends_with(fence).then_some((end, line_start - 1))
     })?;
     let language = Some(first_line.trim()).filter(|word| is_language(word));
     let code_start = text.len() - if language.is_some() { other_lines.len() } else { behind_fence.len() };
@@ -80,13 +79,13 @@ fn read_block(styles: &mut Styles<'_>, start: usize) -> Option<usize> {
         Some((lines, last)) if last.trim().is_empty() => lines.trim_end_matches('\r'),
         _ => code,
     };
-    if code.trim().is_empty() || !styles.add_span(start..code_start, code_start + code.len()..end, BLOCK) {
-        return None;
-    }
-    if let Some(language) = language.filter(|word| !word.is_empty()) {
+    if !code.trim().is_empty()
+        && styles.add_span(start..code_start, code_start + code.len()..end, BLOCK)
+        && let Some(language) = language.filter(|word| !word.is_empty())
+    {
         styles.add_language(code_start, language);
     }
-    Some(end)
+    Some(line_end)
 }
 
 fn is_language(word: &str) -> bool {

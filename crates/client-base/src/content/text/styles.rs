@@ -86,7 +86,7 @@ impl<'a> Styles<'a> {
     }
 
     pub(super) fn add_link(&mut self, range: Range<usize>, address: String) {
-        if self.take_room() {
+        if self.stands_apart(&range) && self.take_room() {
             self.details.insert(range.start, Detail::Link(address));
             self.add(range, WHOLE);
         }
@@ -95,11 +95,17 @@ impl<'a> Styles<'a> {
     /// Adds a mention, unless the text has as many other users already as one message can notify.
     pub(super) fn add_mention(&mut self, range: Range<usize>, user: UserId) {
         let is_notified = self.mentioned.len() < MENTIONS_MAX || self.mentioned.contains(&user);
-        if is_notified && self.take_room() {
+        if is_notified && self.stands_apart(&range) && self.take_room() {
             self.mentioned.insert(user.clone());
             self.details.insert(range.start, Detail::Mention(user));
             self.add(range, WHOLE);
         }
+    }
+
+    /// Returns `false` if a range touches a link or a mention, with which it would become one piece.
+    fn stands_apart(&self, range: &Range<usize>) -> bool {
+        let neighbours = range.start.checked_sub(1).into_iter().chain([range.end]);
+        neighbours.filter_map(|at| self.bytes.get(at)).all(|style| style & WHOLE == 0)
     }
 
     pub(super) fn into_pieces(mut self) -> Vec<Piece> {

@@ -8,7 +8,6 @@ use super::super::effect::Effect;
 use super::super::item::reference;
 use super::super::slash::MessageCommand;
 use super::{App, Focus, Writing};
-use crate::tui::thread::Protection;
 use crate::words::t;
 
 /// The reactions of the keys 1 to 6.
@@ -151,7 +150,9 @@ impl App {
     fn react(&mut self, message: Reference, content: &MessageItem, emoji: String) {
         let own = content.reactions.iter().filter(|reaction| reaction.users.contains(&self.me));
         let mut own: Vec<String> = own.map(|reaction| reaction.emoji.clone()).collect();
-        match own.iter().position(|other| *other == emoji) {
+        // An item shows both forms of an emoji as one, with or without U+FE0F.
+        let bare = |emoji: &str| emoji.replace('\u{fe0f}', "");
+        match own.iter().position(|other| bare(other) == bare(&emoji)) {
             Some(at) => drop(own.remove(at)),
             None => own.push(emoji),
         }
@@ -170,18 +171,13 @@ impl App {
             }
         };
         let to = thread.target.clone();
-        // Only an encrypted message has room for the mark.
-        let is_marked = !self.encryption.is_off && thread.protection != Some(Protection::Plain);
         self.show_notice(t!("forwarding", title = thread.title.clone()));
         match (content.file.clone(), self.thread().map(|thread| thread.target.clone())) {
             (Some(file), Some(with)) => {
                 let caption = content.text.clone();
                 self.effects.push(Effect::ForwardFile { with, file: Box::new(file), caption, to });
             }
-            _ if is_marked => {
-                _ = self.send_to(to, Draft::forwarded(&content.text, None), Some(&content.text))
-            }
-            _ => _ = self.send_to(to, Draft::message(&content.text, None, None), Some(&content.text)),
+            _ => _ = self.send_to(to, Draft::forwarded(&content.text, None), Some(&content.text)),
         }
     }
 
