@@ -147,6 +147,8 @@ test('signing out leaves nothing in the browser, and ends the other tabs', LIMIT
   await second.waitForSelector('.chat-row:has-text("a draft for nobody else")');
   await page.click('[aria-label="Settings"]');
   await page.click('text=Sign out of this browser');
+  // The draft is not dropped without a question.
+  await page.click('.dialog:has-text("bob5") .button-danger');
   await page.waitForSelector('text=Welcome to Iris');
   await second.waitForSelector('text=Welcome to Iris');
   const left = await page.evaluate(async () => {
