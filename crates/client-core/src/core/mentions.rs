@@ -11,6 +11,7 @@ impl ClientCore {
     /// Returns an encrypted message that notifies only members. The server then does not see other words behind `@`.
     pub(super) fn mentioning_members(&self, to: &Target, body: Body) -> Body {
         let typed = &body.attributes().mentions;
+        // Without mentions there is nothing to remove, and without known members nothing to compare them with.
         let Some(members) = (!typed.is_empty()).then(|| self.members(to)).flatten() else { return body };
         let mut attributes = body.attributes().clone();
         attributes.mentions.clear();
