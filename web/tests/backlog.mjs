@@ -22,7 +22,10 @@ function countRequests() {
   }
 }
 
-/** Resolves when three seconds have had no request. Runs in the page. */
+/**
+ * Resolves when three seconds have had no request. No event tells in both builds that the last write has ended, and the waiting costs
+ * no processor time. Runs in the page.
+ */
 async function untilQuiet() {
   for (let before = -1; globalThis.requests > before; ) {
     before = globalThis.requests;

@@ -5,7 +5,7 @@ import { choose, longPress, menuEntry } from './hands.mjs';
 import { FIELD, say, texts, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { button, deskAndPhone, PICKER } from './pairs.mjs';
 import { assertAccessible } from './people.mjs';
-import { LIMIT, browser } from './world.mjs';
+import { LIMIT, browser, server } from './world.mjs';
 
 const note = (name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
 
@@ -71,6 +71,45 @@ test('a draft keeps its quote, its edit and its files over Back and a reload, an
   await button(desk, 'Stay signed in').click();
   await desk.press(FIELD, 'Enter');
   await waitForText(phone, 'Lunch at one?');
+  browser.assertNoErrors();
+});
+
+test('a quote and files that one tab has sent or discarded do not come back from another', LIMIT, async (t) => {
+  const [desk, phone] = await deskAndPhone(t, 'tabs');
+  await say(phone, 'Which one?');
+  await waitForText(desk, 'Which one?');
+  await choose(desk, 'Which one?', 'Reply');
+  await desk.setInputFiles(PICKER, note('old.txt'));
+  await desk.getByLabel('Caption').press('Escape');
+  await reload(desk);
+  const other = await browser.open(desk.context(), server, 'tabs-desk');
+  await other.click('.chat-row');
+  for (const part of ['.put-aside', '.composer-subject']) await other.waitForSelector(part);
+  await desk.bringToFront();
+  await desk.click('.put-aside button:last-child');
+  await say(desk, 'Neither');
+  for (const part of ['.put-aside', '.composer-subject']) await other.waitForSelector(part, { state: 'detached' });
+  await reload(other);
+  await waitForText(other, 'Neither');
+  assert.equal(await other.locator('.put-aside, .composer-subject').count(), 0);
+  browser.assertNoErrors();
+});
+
+test('the files of a draft can be discarded in a chat in which one can no longer write', LIMIT, async (t) => {
+  const [desk, phone] = await deskAndPhone(t, 'closed');
+  await say(desk, 'Send it now');
+  await waitForText(phone, 'Send it now');
+  await phone.setInputFiles(PICKER, note('contract.txt'));
+  await phone.getByLabel('Caption').waitFor();
+  await phone.goBack();
+  await phone.getByLabel('Info', { exact: true }).tap();
+  await phone.getByText('Block closed-desk').tap();
+  await phone.goBack();
+  await phone.waitForSelector('.composer-note');
+  await assertAccessible(phone, 'files in a chat without a composer');
+  assert.equal(await button(phone, 'Continue').count(), 0);
+  await phone.tap('.put-aside button');
+  await phone.waitForSelector('.put-aside', { state: 'detached' });
   browser.assertNoErrors();
 });
 

@@ -27,7 +27,7 @@ export function clockAhead(seconds) {
 
 export class Server {
   #child;
-  #endsWithUs;
+  #endWithUs = () => this.#child.kill('SIGKILL');
   directory = mkdtempSync(join(tmpdir(), 'iris-web-'));
   ready;
 
@@ -55,7 +55,8 @@ export class Server {
     const { address = await reserved(), web_address = await reserved(), web_https_address = await reserved() } = this.ready ?? {};
     const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address.split(':').at(-1)];
     this.#child = spawn(this.binary, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, ...this.environment } });
-    this.#endsWithUs ??= process.on('exit', () => this.#child.kill('SIGKILL'));
+    process.on('exit', this.#endWithUs);
+    this.#child.once('exit', () => process.off('exit', this.#endWithUs));
     this.ready = await this.#announced();
     return this.ready;
   }

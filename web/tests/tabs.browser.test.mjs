@@ -226,6 +226,38 @@ test('a tab takes over from a frozen leader, which follows when it wakes, and no
   await Promise.all([mine.close(), theirs.close()]);
 });
 
+test('a leader that the browser freezes inside a transaction neither answers nor blocks the next tab', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  const older = await tab(mine, 'cleo', 'web');
+  const writer = await tab(theirs, 'dario', 'web');
+  await send(writer, 'cleo', 'before');
+  await hasTold(older, 1);
+  // A frozen page still gets messages of other tabs, while its transactions stand still. This one is kept open by reading on.
+  await older.evaluate(() => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...given) {
+      const begun = transaction.apply(this, given);
+      if (begun.mode !== 'readwrite') return begun;
+      IDBDatabase.prototype.transaction = transaction;
+      const readOn = () => begun.objectStore('counters').count().addEventListener('success', readOn);
+      readOn();
+      setTimeout(() => (window.isFrozen = document.dispatchEvent(new Event('freeze'))));
+      return begun;
+    };
+  });
+  await send(writer, 'cleo', 'during');
+  await older.waitForFunction(() => window.isFrozen);
+  const newer = await tab(mine, 'cleo', 'web');
+  assert.equal(await leads(newer), true);
+  await hasTold(newer, 1);
+  await older.evaluate(() => document.dispatchEvent(new Event('resume')));
+  assert.equal((await send(older, 'dario', 'awake')).seq, 3);
+  await send(writer, 'cleo', 'after');
+  await Promise.all([hasTold(older, 3), hasTold(newer, 2)]);
+  assert.deepEqual(await Promise.all([older, newer].map((page) => numbers(page, 'message'))), [[1, 2, 4], [2, 4]]);
+  await Promise.all([mine.close(), theirs.close()]);
+});
+
 /** Lets `dropConnections` close the page's databases, as WebKit does without its storage process. Runs in the page. */
 function keepConnections() {
   const connections = [];

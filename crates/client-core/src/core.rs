@@ -2,6 +2,7 @@
 //!
 //! Only this module and its files see all parts. Each part gets the few others that it needs as arguments.
 //!
+//! - `asking.rs`: the application's queries.
 //! - `pump.rs`, `answer.rs`, `refusals.rs`, `own_entry.rs`, `overload.rs`: what goes to the server, and what comes from it.
 //! - `encryption.rs`, `key_steps.rs`, `encrypting.rs`, `decrypting.rs`: the keys.
 //! - `drafts.rs`, `content.rs`, `mentions.rs`: replies, edits, reactions, deletions, timers and mentions, on their way out and in.
@@ -10,6 +11,7 @@
 //! - `tickets.rs`, `hooks.rs`: queries about files and webhooks.
 
 mod answer;
+mod asking;
 mod content;
 mod decrypting;
 mod drafts;
@@ -36,8 +38,8 @@ use iris_client_timeline::Timeline;
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientConfig, ClientConnection};
 use iris_types::limits::NONCE_BYTES;
-use iris_types::request::{Request, RevokeDevice, Sent};
-use iris_types::{ConversationId, MessageId, Monotonic, Target};
+use iris_types::request::Sent;
+use iris_types::{ConversationId, Monotonic, Target};
 
 use self::encryption::Encryption;
 use self::timeline_news::EncryptionWatch;
@@ -54,9 +56,8 @@ use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
-    ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
-    NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised,
-    Restored, SendError, StoreOperation, StoreToken,
+    ClientEvent, Config, HandledUpTo, MessageNumber, NewMessage, Now, Outcome, Output, OwnMessage,
+    Recognised, Restored, SendError, StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -256,78 +257,6 @@ impl ClientCore {
             self.outbox.settle(number, Outcome::Failed(error.into()), &mut self.outputs);
         }
         Ok(number)
-    }
-
-    /// Starts a query. This also works without a connection. The client retries the query until the server answers. The
-    /// event with the answer contains the returned number.
-    ///
-    /// Some queries change data on the server. Wait for the answer before you change the same data again: otherwise a
-    /// retry of the first change could overwrite the second.
-    ///
-    /// # Errors
-    /// [`QueryError`] if the query was not accepted.
-    pub fn ask(&mut self, query: impl Into<Query>) -> Result<QueryNumber, QueryError> {
-        let query = query.into();
-        query.check()?;
-        let number = match query {
-            Query::Request(Request::MarkRead(mut mark)) => {
-                let number = self.queries.number();
-                if let Some(timeline) = &mut self.timeline {
-                    timeline.mark_read(&mut mark, &self.config.user, &mut self.outputs);
-                }
-                self.read_marks.mark(mark, number, &mut self.outputs)?;
-                number
-            }
-            Query::Request(Request::Watch(items)) => {
-                let number = self.queries.number();
-                self.watch.set(items, number)?;
-                number
-            }
-            Query::Request(Request::RevokeDevice(RevokeDevice { device })) if self.encryption.is_some() => {
-                self.ask_encryption(EncryptionQuery::RemoveDevice { device, is_lost: false })?
-            }
-            Query::Encryption(query) => self.ask_encryption(query)?,
-            query @ (Query::CreateGroup(_) | Query::ChangeGroup { .. }) if self.encryption.is_some() => {
-                let number = self.queries.ask(query.clone())?;
-                if self.group_query_asked(number, &query) {
-                    self.queries.hold(number);
-                }
-                number
-            }
-            query => self.queries.ask(query)?,
-        };
-        Ok(number)
-    }
-
-    /// Creates a group like [`Query::CreateGroup`], with `id` as the id of the request. The group's id follows from it, so that a
-    /// repetition makes no second group, also after a restart.
-    ///
-    /// # Errors
-    /// [`QueryError`] if the query was not accepted.
-    pub fn create_group_with_id(
-        &mut self,
-        id: MessageId,
-        group: NewGroup,
-    ) -> Result<QueryNumber, QueryError> {
-        let number = self.ask(Query::CreateGroup(group))?;
-        self.queries.give_id(number, id);
-        Ok(number)
-    }
-
-    /// Requests a part of a conversation's history.
-    ///
-    /// # Errors
-    /// [`QueryError`] if too many queries are open.
-    pub fn history(&mut self, query: HistoryQuery) -> Result<QueryNumber, QueryError> {
-        self.ask(Query::History(query))
-    }
-
-    /// Requests the whole list of conversations.
-    ///
-    /// # Errors
-    /// [`QueryError`] if too many queries are open.
-    pub fn conversations(&mut self) -> Result<QueryNumber, QueryError> {
-        self.ask(Query::Conversations(ConversationsQuery::default()))
     }
 
     /// Tells the other members of `target` that the user has started (`on`) or stopped typing. Does nothing without a

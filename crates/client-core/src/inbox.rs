@@ -1,26 +1,23 @@
 //! Processes the entries of the user's inbox: stores them, passes them to the application, and acknowledges them.
 
+mod acknowledgements;
 mod cursor_check;
 
 use std::collections::VecDeque;
 
 use iris_client_base::RetryDelay;
 use iris_protocol::client::Entry;
-use iris_types::limits::{
-    ACKNOWLEDGE_DELAY_MS, PUSH_WINDOW_BYTES_MAX, PUSH_WINDOW_ENTRIES_MAX, UNDELIVERED_ENTRIES_MAX,
-};
+use iris_types::limits::UNDELIVERED_ENTRIES_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
 use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset, Timestamp};
 
+use self::acknowledgements::Acknowledgements;
 use self::cursor_check::{CursorCheck, LastEntry};
 use crate::conversations::Conversations;
 use crate::journal::LastMessage;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientEvent, StoreOperation, UndeliveredEntry, is_hidden};
-
-/// Assumed size in bytes of an inbox entry that is not a message. It counts towards [`Inbox::unacknowledged_bytes`].
-const SMALL_ENTRY_BYTES: usize = 64;
 
 /// Progress of the device through the user's inbox.
 ///
@@ -46,13 +43,7 @@ pub(crate) struct Inbox {
     /// device sends no acknowledgements or read markers, because the server may have been restored from a backup.
     is_accepted: bool,
     stored: Offset,
-    /// Offset up to which the device has acknowledged the inbox on this connection.
-    acknowledged: Offset,
-    /// Approximate size in bytes of the entries received since the last acknowledgement. When it reaches a quarter of
-    /// the push window, the device acknowledges without further delay.
-    unacknowledged_bytes: usize,
-    /// Time since which stored entries wait for their acknowledgement to the server. `None` if none is waiting.
-    unacknowledged_since: Option<Monotonic>,
+    acknowledgements: Acknowledgements,
     /// Offsets of entries that the application has received but not processed, ascending.
     unprocessed: VecDeque<Offset>,
     sync: Sync,
@@ -89,9 +80,7 @@ impl Inbox {
             check: CursorCheck::default(),
             is_accepted: false,
             stored: cursor.offset,
-            acknowledged: cursor.offset,
-            unacknowledged_bytes: 0,
-            unacknowledged_since: None,
+            acknowledgements: Acknowledgements::new(cursor.offset),
             unprocessed: VecDeque::new(),
             sync: Sync::Needed,
             synced: false,
@@ -121,7 +110,7 @@ impl Inbox {
         self.is_accepted = false;
         // If the local database is new, the device has fewer entries than it has acknowledged. It acknowledges them
         // again.
-        self.acknowledged = self.local(cursor.offset).min(self.received);
+        self.acknowledgements.up_to = self.local(cursor.offset).min(self.received);
         self.sync = Sync::Needed;
         self.synced = false;
     }
@@ -141,7 +130,7 @@ impl Inbox {
         self.base = at;
         self.received = self.local(from.offset);
         self.fingerprint = from.fingerprint;
-        self.acknowledged = self.received;
+        self.acknowledgements.up_to = self.received;
         self.sync = Sync::Needed;
         self.unprocessed.push_back(at);
         outputs.store(StoreOperation::StartOver { at });
@@ -251,8 +240,7 @@ impl Inbox {
     /// Returns the time by which the device has to acknowledge its new entries, even if no further ones arrive. `None`
     /// if no acknowledgement is waiting.
     pub(crate) fn acknowledge_at(&self) -> Option<Monotonic> {
-        let since = self.unacknowledged_since.filter(|_| self.is_accepted);
-        since.map(|since| since.plus_millis(ACKNOWLEDGE_DELAY_MS))
+        self.acknowledgements.deadline().filter(|_| self.is_accepted)
     }
 
     /// Processes the end of an inbox page. `live` is set after the last page: now the server pushes new entries.
@@ -339,31 +327,20 @@ impl Inbox {
     /// Returns the server offset to acknowledge now, and records it as acknowledged. Returns `None` if there is nothing
     /// new, or if the acknowledgement is delayed.
     ///
-    /// It is withheld while the application has too many unprocessed entries, so that the server stops pushing. It is
-    /// also delayed briefly to cover several pushes, because a separate acknowledgement costs as much as a message.
-    /// That short delay is skipped if `is_sending` is set, which means that another frame is being sent anyway.
+    /// It is withheld while the application has too many unprocessed entries, so that the server stops pushing. It is not
+    /// delayed if `is_sending` is set, which means that another frame is being sent anyway.
     pub(crate) fn acknowledgement(&mut self, now: Monotonic, is_sending: bool) -> Option<Offset> {
-        let has_none = self.stored <= self.acknowledged || !self.is_accepted;
-        if has_none || self.unprocessed.len() > UNDELIVERED_ENTRIES_MAX {
+        if !self.is_accepted || self.unprocessed.len() > UNDELIVERED_ENTRIES_MAX {
             self.withhold_acknowledgement();
             return None;
         }
-        let since = *self.unacknowledged_since.get_or_insert(now);
-        let is_much = self.unacknowledged_bytes >= PUSH_WINDOW_BYTES_MAX / 4
-            || self.stored.0 - self.acknowledged.0 >= PUSH_WINDOW_ENTRIES_MAX as u64 / 4;
-        let is_late = now >= since.plus_millis(ACKNOWLEDGE_DELAY_MS);
-        if !(is_sending || is_much || is_late || self.sync != Sync::Live) {
-            return None;
-        }
-        self.unacknowledged_since = None;
-        self.unacknowledged_bytes = 0;
-        self.acknowledged = self.stored;
-        Some(self.remote(self.stored))
+        let is_urgent = is_sending || self.sync != Sync::Live;
+        self.acknowledgements.take_due(self.stored, now, is_urgent).then(|| self.remote(self.stored))
     }
 
     /// Sends no acknowledgement in this turn, so that the server stops pushing.
     pub(crate) const fn withhold_acknowledgement(&mut self) {
-        self.unacknowledged_since = None;
+        self.acknowledgements.withhold();
     }
 
     /// Returns the cursor for a sync, `None` if none is due. After the request is sent, the caller passes its id to
@@ -458,10 +435,7 @@ impl Inbox {
         if let InboxItem::Message(message) = &item {
             conversations.learn_of(message);
         }
-        self.unacknowledged_bytes += match &item {
-            InboxItem::Message(message) => message.body.bytes().len(),
-            _ => SMALL_ENTRY_BYTES,
-        };
+        self.acknowledgements.received(&item);
         if let InboxItem::Message(message) = &item
             && is_hidden(&message.body)
         {

@@ -68,7 +68,9 @@ impl Reads {
 
     /// Takes the result of the oldest unanswered scan.
     pub(super) fn scanned(&mut self, rows: &[TableRow]) {
-        let Some((scan, keys)) = self.unanswered.pop_front() else { return }; // No job has asked for it.
+        let Some((scan, keys)) = self.unanswered.pop_front() else {
+            return iris_client_base::defect("the database has answered a scan that nobody asked for");
+        };
         if keys.is_empty() {
             self.scans.insert(scan, rows.to_vec());
             return;

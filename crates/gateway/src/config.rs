@@ -109,7 +109,7 @@ impl Config {
         let config: Self = toml::from_str(&text).map_err(|error| {
             let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
             let index = before.matches('\n').count();
-            let advice = text.lines().nth(index).and_then(advice_on_lookalike).unwrap_or_default();
+            let advice = text.lines().nth(index).and_then(pasted::advice_on_lookalike).unwrap_or_default();
             anyhow!("line {}: {}{advice}", index + 1, without_value(error.message()))
         })?;
         config.check()?;
@@ -165,15 +165,6 @@ fn without_value(message: &str) -> String {
         Some((_, expected)) if quotes_value => format!("expected {expected}"),
         _ => message.to_owned(),
     }
-}
-
-/// Names a space, dash or quotation mark in a line that only looks like that of TOML, as after copying from a web page.
-fn advice_on_lookalike(line: &str) -> Option<String> {
-    let is_lookalike = |letter: &char| {
-        !letter.is_ascii() && (pasted::is_separator(*letter) || ('\u{2018}'..='\u{201f}').contains(letter))
-    };
-    let letter = line.chars().find(is_lookalike)?;
-    Some(format!("; the line has the character U+{:04X}: type the line anew", u32::from(letter)))
 }
 
 #[cfg(test)]

@@ -17,6 +17,7 @@ use std::path::{Path, PathBuf};
 
 use iris_admin::limits::Limits;
 use iris_http::proxy::Network;
+use iris_types::pasted;
 use iris_worker::Rate;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
@@ -279,7 +280,8 @@ impl Config {
         let invalid = |line, message| ConfigError::Invalid { file: file.to_owned(), line, message };
         let mut config = named::deserialize(text).map_err(|error| {
             let line = error.span().map_or(1, |span| line_of(text, span.start));
-            invalid(line, with_nearest_key(error.message()))
+            let advice = text.lines().nth(line - 1).and_then(pasted::advice_on_lookalike).unwrap_or_default();
+            invalid(line, with_nearest_key(error.message()) + &advice)
         })?;
         config.apply_name().and_then(|()| config.check()).map_err(|(key, message)| {
             let line =

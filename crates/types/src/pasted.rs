@@ -96,6 +96,17 @@ pub const fn is_separator(letter: char) -> bool {
     letter.is_whitespace() || is_dash(letter) || is_invisible(letter)
 }
 
+/// Names a space, dash or quotation mark in a line that only looks like that of TOML, as after copying from a web page. The
+/// result continues the parser's error message.
+#[must_use]
+pub fn advice_on_lookalike(line: &str) -> Option<String> {
+    let is_lookalike = |letter: &char| {
+        !letter.is_ascii() && (is_separator(*letter) || ('\u{2018}'..='\u{201f}').contains(letter))
+    };
+    let letter = line.chars().find(is_lookalike)?;
+    Some(format!("; the line has the character U+{:04X}: type the line anew", u32::from(letter)))
+}
+
 const fn is_dash(letter: char) -> bool {
     matches!(letter, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{fe58}' | '\u{fe63}' | '\u{ff0d}')
 }

@@ -58,7 +58,7 @@ function Page({ app }: { app: App }) {
   const panel = app.panel.value;
   const ended = app.tokens.ended.value;
   const code = ended || (reason?.code ?? '');
-  if (status === 'closed' || app.isSigningOut.value) return <Loading />;
+  if (status === 'closed' || app.leaving.isSigningOut.value) return <Loading />;
   // What is being written can still be copied, and is kept when the page is loaded again.
   const hasNoStorage = app.hasNoStorage.value;
   const { isAccount } = app.session;

@@ -105,6 +105,14 @@ fn proxies_are_addresses_and_networks() {
 }
 
 #[test]
+fn a_character_that_only_looks_like_one_of_toml_is_named() {
+    for (text, code) in [("name =\u{a0}\"a.test\"", "U+00A0"), ("name = \u{201c}a.test\u{201d}", "U+201C")] {
+        let told = error(&format!("# copied\n{text}\n"));
+        assert!(told.starts_with("iris.toml:2: ") && told.contains(code), "{told}");
+    }
+}
+
+#[test]
 fn a_value_out_of_bounds_is_named_with_its_line() {
     let text = DEFAULT.replace("# workers = 1", "workers = 0");
     let line = text.lines().position(|line| line.starts_with("workers")).unwrap() + 1;

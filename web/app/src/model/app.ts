@@ -3,16 +3,16 @@
 import { batch, computed, signal } from '@preact/signals';
 import { Iris, IrisError, type Options, type State, type With } from '@iris/sdk';
 import { Tokens } from './account.js';
-import { post, sendTokens } from './api.js';
+import { sendTokens } from './api.js';
 import { Arrivals } from './arrivals.js';
 import { blockedUsers, readBlocks } from './blocks.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
 import { DraftParts } from './draft-parts.js';
 import { explain } from './errors.js';
-import { uploads } from './files.js';
 import { Keys } from './keys.js';
 import { layersOf, showLayers } from './layers.js';
+import { Leaving } from './leaving.js';
 import { listed } from './list.js';
 import { followLosses } from './losses.js';
 import { Memory } from './memory.js';
@@ -22,7 +22,7 @@ import { followOutbox } from './outbox.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
 import { Recovery } from './recovery.js';
-import { forgetUser, type LinkKey } from './signin.js';
+import type { LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
 import { t } from './words.js';
 
@@ -51,7 +51,6 @@ export class App {
   readonly isServerBusy = signal(false);
   /** Number of messages that have come since the connection was made. */
   readonly caughtUp = signal(0);
-  readonly isSigningOut = signal(false);
   readonly preferences = signal<Preferences>({ notifications: false, sendWithEnter: true });
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
   readonly hasArchived = computed(() => [...this.chats.value.values()].some((chat) => chat.archived.value));
@@ -62,6 +61,7 @@ export class App {
 
   readonly keys: Keys;
   readonly recovery: Recovery;
+  readonly leaving: Leaving;
   readonly #previews: Previews;
   readonly #memory: Memory;
   readonly #draftParts: DraftParts;
@@ -83,6 +83,7 @@ export class App {
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
     this.#draftParts = new DraftParts(this);
+    this.leaving = new Leaving(this, this.#memory, this.#draftParts);
   }
 
   static async start(session: Session, profile: Profile, recovery?: LinkKey): Promise<App> {
@@ -227,7 +228,7 @@ export class App {
         break;
       }
       case 'signedOut':
-        if (!this.isSigningOut.value) this.#leave();
+        this.leaving.signedOutElsewhere();
         break;
     }
   }
@@ -447,57 +448,6 @@ export class App {
       this.#failed(error);
       return false;
     }
-  }
-
-  /** Signs out of this browser, unless messages, drafts or the last keys would be lost by it: then the person is asked. */
-  async signOut(isSure = false): Promise<void> {
-    if (!isSure && (this.unsent > 0 || this.unfinished.length > 0 || (await this.recovery.mayHaveLastKeys()))) {
-      this.dialog.value = 'signOut';
-      return;
-    }
-    this.isSigningOut.value = true;
-    await this.keys.leave();
-    // Only the server can end a session and delete its cookie.
-    if (this.session.isAccount && !(await this.run(() => post('sign-out', { user: this.user })))) {
-      this.isSigningOut.value = false;
-      return;
-    }
-    this.#memory.close();
-    this.#draftParts.close();
-    await this.iris.close(0);
-    if (await this.run(() => this.profile.signOut(this.session))) this.#leave();
-  }
-
-  /** Loads the page again, and keeps what is written although the browser's storage was deleted. */
-  async startAgain(): Promise<void> {
-    await this.run(async () => {
-      // The keys are gone with the storage, so an account signs in again, as a new device.
-      if (!this.session.isAccount) await this.profile.keep(this.session);
-      const drafts = [...this.chats.value.values()].filter(({ draft }) => draft.value !== '');
-      await Promise.all(drafts.map(({ key, draft }) => this.profile.keepDraft(this.user, key, draft.value)));
-      await this.#draftParts.keepAll();
-    });
-    location.reload();
-  }
-
-  /** Messages and files that only this browser has. */
-  get unsent(): number {
-    return [...this.chats.value.values()].reduce((sum, chat) => sum + chat.waiting.value.length, uploads.value.length);
-  }
-
-  /** The chats in which the person has begun something, and has not sent it. */
-  get unfinished(): Chat[] {
-    return [...this.chats.value.values()].filter((chat) => chat.hasDraft || chat.recording.value);
-  }
-
-  /** Leaves this tab to the next person. */
-  #leave(): void {
-    this.#memory.close();
-    this.#draftParts.close();
-    forgetUser();
-    // The next sign-in must not open the question about signing out again.
-    history.replaceState(null, '');
-    location.reload();
   }
 
   /** Closes what was opened last. */

@@ -30,7 +30,7 @@ export function NotApproved({ app, status }: { app: App; status: Outside }) {
       {app.state.value.status === 'connecting' && <p role="status">{t('approval-no-connection-server-trying')}</p>}
       <OtherWaysIn app={app} />
       <OtherWays app={app} hasRecoveryKey={status.status === 'removed' || status.has_recovery_key} />
-      <button type="button" class="link" onClick={() => void app.signOut()}>
+      <button type="button" class="link" onClick={() => void app.leaving.signOut()}>
         {t('sign-out-of-this')}
       </button>
       <ConsoleLink app={app} />

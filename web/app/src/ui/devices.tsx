@@ -98,7 +98,7 @@ function Removal({ app, device }: LineProps) {
     await app.keys.readDevices();
   };
   if (current) {
-    return <Way label={t('sign-out')} text={t('devices-deletes-copy-messages-in')} act={() => app.signOut()} />;
+    return <Way label={t('sign-out')} text={t('devices-deletes-copy-messages-in')} act={() => app.leaving.signOut()} />;
   }
   if (state !== 'approved') return <Way label={t('devices-revoke-for-ever')} text={t('devices-device-is-signed-out')} act={revoke} />;
   return (

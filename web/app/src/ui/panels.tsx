@@ -138,7 +138,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       <button
         type="button"
         class="row-button is-danger"
-        onClick={() => void app.signOut()}
+        onClick={() => void app.leaving.signOut()}
       >
         <Icon name="leave" /> {t('sign-out-of-this')}
       </button>

@@ -67,24 +67,31 @@ export function Picture({ app, chat, file, open, failed }: Props): JSX.Element {
     else if (done === undefined) void load(true);
     else cancelDownload(file);
   };
-  const label = whole ? 'files-open-picture' : done === undefined ? 'files-load-picture' : 'files-cancel-download';
+  const action = t(whole ? 'files-open-picture' : done === undefined ? 'files-load-picture' : 'files-cancel-download', { name: file.name });
+  // People who speak their commands say what they see on the button.
+  const label = whole ? action : `${action}, ${loadText(file)}`;
   const { style, isFlat } = frameOf(file);
   return (
-    <button ref={frame} type="button" class={`picture${whole ? '' : ' is-preview'}${isFlat ? ' is-flat' : ''}`} style={style} aria-label={t(label, { name: file.name })} onClick={clicked}>
+    <button ref={frame} type="button" class={`picture${whole ? '' : ' is-preview'}${isFlat ? ' is-flat' : ''}`} style={style} aria-label={label} onClick={clicked}>
       {address !== undefined && <img src={address} alt="" draggable={false} />}
       {!whole && <LoadState file={file} icon="download" />}
     </button>
   );
 }
 
-/** The size of a file that has not come yet, or the progress of its download. `note` stands before the size. */
-export function LoadState({ file, icon, note }: { file: FileInfo; icon: string; note?: string | undefined }): JSX.Element {
+/** Returns the size of a file that has not come yet, or the progress of its download. `note` stands before the size. */
+function loadText(file: FileInfo, note?: string): string {
   const done = progressOf(file);
   const size = sizeText(file.size);
+  return done ? t('files-progress', { done: sizeText(done), size }) : [note, size].filter(Boolean).join(' · ');
+}
+
+/** Shows {@link loadText} on a picture. */
+export function LoadState({ file, icon, note }: { file: FileInfo; icon: string; note?: string | undefined }): JSX.Element {
   return (
     <span class="picture-state">
-      {done === undefined ? <Icon name={icon} size={16} /> : <span class="spinner" aria-hidden="true" />}
-      {done ? t('files-progress', { done: sizeText(done), size }) : [note, size].filter(Boolean).join(' · ')}
+      {progressOf(file) === undefined ? <Icon name={icon} size={16} /> : <span class="spinner" aria-hidden="true" />}
+      {loadText(file, note)}
     </span>
   );
 }

@@ -150,7 +150,7 @@ export function StorageNotice({ app }: { app: App }) {
         <strong>{t('screens-browser-could-not-keep')}</strong>
         <p>{t('screens-storage-full-switched-off')}</p>
       </div>
-      <button type="button" class="button" onClick={() => void app.startAgain()}>
+      <button type="button" class="button" onClick={() => void app.leaving.startAgain()}>
         {t('screens-load-again')}
       </button>
     </div>

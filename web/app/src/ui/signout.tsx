@@ -6,7 +6,8 @@ import { Dialog } from './parts.js';
 import { rich } from './rich.js';
 
 export function SignOut({ app, close }: { app: App; close: () => void }) {
-  const { unsent, unfinished, keys } = app;
+  const { keys } = app;
+  const { unsent, unfinished } = app.leaving;
   const way = app.recovery.way.value;
   const lacksKey = keys.isReady.value && way === 'none';
   return (
@@ -39,7 +40,7 @@ export function SignOut({ app, close }: { app: App; close: () => void }) {
         <button type="button" class="button" onClick={close}>
           {t('signout-stay-signed-in')}
         </button>
-        <button type="button" class="button button-danger" onClick={() => void app.signOut(true)}>
+        <button type="button" class="button button-danger" onClick={() => void app.leaving.signOut(true)}>
           {t('signout-delete-and-sign-out')}
         </button>
       </div>

@@ -214,6 +214,23 @@ fn reaction_keeps_the_other_own_ones_and_the_same_one_takes_it_back() {
 }
 
 #[test]
+fn reaction_is_taken_back_by_the_other_form_of_its_emoji() {
+    let mut screen = two_messages();
+    change_item(&mut screen, 4, |message| {
+        message.reactions = vec![Reaction::new("\u{2764}\u{fe0f}".to_owned(), vec![user("alice")])];
+    });
+    screen.line("/react \u{2764}");
+    assert_eq!(last_sent(&screen), Draft::reaction(reference(4, "bob"), Vec::new()).unwrap());
+}
+
+#[test]
+fn mention_with_a_capital_rings_through_a_mute() {
+    let mut screen = two_messages();
+    screen.tell(message(user("carol").into(), direct("carol"), 6, "carol", text("hi @Alice")));
+    assert!(screen.done.contains(&Effect::Bell));
+}
+
+#[test]
 fn timer_is_set_within_its_limits() {
     let mut screen = two_messages();
     screen.line("/timer 100d");
