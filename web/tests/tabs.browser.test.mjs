@@ -226,6 +226,21 @@ test('a tab takes over from a frozen leader, which follows when it wakes, and no
   await Promise.all([mine.close(), theirs.close()]);
 });
 
+test('a tab that has only listened gets the messages of a new tab that takes the lock away', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  const first = await tab(mine, 'enno', 'web');
+  const hidden = await tab(mine, 'enno', 'web');
+  const writer = await tab(theirs, 'fiona', 'web');
+  // A hidden tab does not ask for signs of life.
+  await hidden.evaluate(() => Object.defineProperty(document, 'visibilityState', { value: 'hidden' }) && true);
+  await first.evaluate(() => document.dispatchEvent(new Event('freeze')));
+  const newest = await tab(mine, 'enno', 'web');
+  assert.equal(await leads(newest), true);
+  await send(writer, 'enno', 'for all tabs');
+  await hasTold(hidden, 1);
+  await Promise.all([mine.close(), theirs.close()]);
+});
+
 test('a leader that the browser freezes inside a transaction neither answers nor blocks the next tab', LIMIT, async () => {
   const [mine, theirs] = [await profile(), await profile()];
   const older = await tab(mine, 'cleo', 'web');

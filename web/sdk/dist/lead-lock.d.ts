@@ -19,6 +19,8 @@ export declare class LeadLock {
     constructor(options: LeadLockOptions);
     /** Takes a sign of life of the leader. */
     heard(): void;
+    /** Returns `true` if another tab waits for the lock that this one holds. */
+    isAwaited(): Promise<boolean>;
     /** Waits for the lock, and holds it while `lead` runs. Rejects if the tab is closed before that. */
     hold<T>(lead: () => Promise<T>): Promise<T>;
 }

@@ -16,6 +16,11 @@ export class LeadLock {
     heard() {
         this.#unanswered = 0;
     }
+    /** Returns `true` if another tab waits for the lock that this one holds. */
+    async isAwaited() {
+        const { pending = [] } = await this.#options.locks.query();
+        return pending.some(({ name }) => name === this.#options.name);
+    }
     /** Waits for the lock, and holds it while `lead` runs. Rejects if the tab is closed before that. */
     async hold(lead) {
         const { locks, name, leaving, lost } = this.#options;

@@ -31,6 +31,8 @@ export class Tab {
     /** The end of the last attempt to go on after a failure of the database. */
     #recovered = Promise.resolve();
     #hasHadLock = false;
+    /** No other tab has shown itself so far, so events need not be passed on. */
+    #isAlone = true;
     #leader;
     #host;
     #state = CONNECTING;
@@ -120,6 +122,9 @@ export class Tab {
         // The level belonged to the former leader's connection.
         await this.#tell(loadNotice(NO_LOAD));
         await this.#options.database.reopen?.();
+        // A tab that came before this one may have had no reason to speak.
+        if (this.#isAlone && (await this.#lock?.isAwaited()) !== false)
+            this.#isAlone = false;
         // A tab that was frozen meanwhile may have lost the lock again. Its start would make the database refuse the true leader.
         if (this.#isResigning)
             return this.#stepDown();
@@ -128,7 +133,7 @@ export class Tab {
             const tell = async (event, offset) => {
                 if (event.name === 'state' && leader !== this.#id)
                     return;
-                if (!this.#options.isBackground)
+                if (!this.#options.isBackground && !this.#isAlone)
                     this.#say({ kind: 'event', leader, event, offset });
                 await this.#tell(event);
             };
@@ -237,6 +242,7 @@ export class Tab {
     #hear(said) {
         if (this.#leaving.signal.aborted)
             return;
+        this.#isAlone = false;
         if (said.kind !== 'join' && said.kind !== 'call')
             this.#lock?.heard();
         switch (said.kind) {

@@ -50,6 +50,8 @@ export class Driver {
   /** The commit that is under way. Resolves with `false` if it fails. */
   #storing: Promise<boolean> | undefined;
   readonly #ticker: Ticker;
+  /** The monotonic time for which the ticker is set. */
+  #wakeAt = Number.POSITIVE_INFINITY;
   #isTurning = false;
   #turnAgain = false;
   #isStopped = false;
@@ -222,14 +224,20 @@ export class Driver {
   #wakeUp(): void {
     const waits = this.#transport?.isOpen && !this.#transport.hasRoom;
     const deadline = this.#machine.deadline();
-    const left = deadline === undefined ? TIMER_MS_MAX : Math.max(0, deadline - now().monotonic);
-    const delay = Math.min(left, waits ? SOCKET_BUFFER_LOOK_MS : TIMER_MS_MAX);
     if (deadline === undefined && !waits) {
+      this.#wakeAt = Number.POSITIVE_INFINITY;
       this.#ticker.cancel();
       return;
     }
+    const { monotonic } = now();
+    const wakeAt = Math.min(deadline ?? Number.POSITIVE_INFINITY, monotonic + (waits ? SOCKET_BUFFER_LOOK_MS : TIMER_MS_MAX));
+    // Setting the ticker is a message to a worker. A turn that comes too early costs less than one such message in each turn.
+    if (monotonic < this.#wakeAt && this.#wakeAt <= wakeAt) return;
+    this.#wakeAt = wakeAt;
+    const delay = Math.max(0, wakeAt - monotonic);
     const due = Date.now() + delay;
     this.#ticker.after(delay, () => {
+      this.#wakeAt = Number.POSITIVE_INFINITY;
       if (Date.now() > due + SLEPT_MS_MIN) this.#machine.probe(now());
       this.#turn();
     });

@@ -32,6 +32,12 @@ export class LeadLock {
     this.#unanswered = 0;
   }
 
+  /** Returns `true` if another tab waits for the lock that this one holds. */
+  async isAwaited(): Promise<boolean> {
+    const { pending = [] } = await this.#options.locks.query();
+    return pending.some(({ name }) => name === this.#options.name);
+  }
+
   /** Waits for the lock, and holds it while `lead` runs. Rejects if the tab is closed before that. */
   async hold<T>(lead: () => Promise<T>): Promise<T> {
     const { locks, name, leaving, lost } = this.#options;

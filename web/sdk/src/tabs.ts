@@ -66,6 +66,8 @@ export class Tab {
   /** The end of the last attempt to go on after a failure of the database. */
   #recovered: Promise<unknown> = Promise.resolve();
   #hasHadLock = false;
+  /** No other tab has shown itself so far, so events need not be passed on. */
+  #isAlone = true;
   #leader: string | undefined;
   #host: Host | undefined;
   #state = CONNECTING;
@@ -152,13 +154,15 @@ export class Tab {
     // The level belonged to the former leader's connection.
     await this.#tell(loadNotice(NO_LOAD));
     await this.#options.database.reopen?.();
+    // A tab that came before this one may have had no reason to speak.
+    if (this.#isAlone && (await this.#lock?.isAwaited()) !== false) this.#isAlone = false;
     // A tab that was frozen meanwhile may have lost the lock again. Its start would make the database refuse the true leader.
     if (this.#isResigning) return this.#stepDown();
     try {
       const leader = this.#id;
       const tell: HostOptions['tell'] = async (event, offset) => {
         if (event.name === 'state' && leader !== this.#id) return;
-        if (!this.#options.isBackground) this.#say({ kind: 'event', leader, event, offset });
+        if (!this.#options.isBackground && !this.#isAlone) this.#say({ kind: 'event', leader, event, offset });
         await this.#tell(event);
       };
       this.#host = await Host.start({ ...this.#options, told: this.#told, tell, recover: (error) => this.#recover(error) });
@@ -262,6 +266,7 @@ export class Tab {
 
   #hear(said: Said): void {
     if (this.#leaving.signal.aborted) return;
+    this.#isAlone = false;
     if (said.kind !== 'join' && said.kind !== 'call') this.#lock?.heard();
     switch (said.kind) {
       case 'join':

@@ -194,7 +194,8 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   if (isBehind && last.notice) return noticeText(last.notice);
   // A change that the list does not describe, such as one of the webhooks, has the kind 0.
   if (isBehind && !isUndecrypted(last) && !('kind' in last && last.kind === 0)) return line(last, previewOf(last));
-  if (!item) return isBehind || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
+  const isComing = chat.unread > 0 && app.state.value.status === 'syncing';
+  if (!item) return isBehind || isComing || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
   if (item.type === 'lost') return t('list-unreadable');
   if (isBeforeNewKeys(chat, item, app.user)) return t('past-closed-preview');
   if (awaitsCause) return <span class="skeleton" />;
