@@ -35,22 +35,25 @@ impl Sought {
     pub(super) fn new(typed: &str, decompose: Decompose) -> Self {
         let typed = normalise(typed, decompose);
         let parts: Vec<&str> = typed.split('"').collect();
-        let mut terms = Vec::new();
+        let mut terms: Vec<String> = Vec::new();
         for (index, part) in parts.iter().enumerate() {
             let is_phrase = index % 2 == 1 && index + 1 < parts.len();
-            if is_phrase {
-                terms.push(part.trim());
-            } else {
-                terms.extend(part.split(' '));
+            match terms.last_mut() {
+                _ if !is_phrase => terms.extend(part.split(' ').map(str::to_owned)),
+                // The quotation marks stay in the term, so that a text which has such a filter is found by it.
+                Some(filter) if matches!(filter.as_str(), "in:" | "from:") => {
+                    filter.extend(["\"", part, "\""]);
+                }
+                _ => terms.push(part.trim().to_owned()),
             }
         }
         terms.retain(|term| !term.is_empty());
         if terms.is_empty() && typed.contains('"') {
-            terms.push(typed.trim());
+            terms.push(typed.trim().to_owned());
         }
         terms.sort_unstable();
         terms.dedup();
-        Self { terms: terms.into_iter().map(str::to_owned).collect(), decompose }
+        Self { terms, decompose }
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -73,7 +76,7 @@ impl Sought {
 
     /// Returns `true` for `from:` and the name of the author, and for `in:` and a part of the name of the chat.
     fn passes(&self, term: &str, message: Searched<'_>) -> bool {
-        match term.split_once(':') {
+        match term.split_once(':').map(|(filter, value)| (filter, value.trim_matches(['"', ' ']))) {
             Some(("from", user)) => user.strip_prefix('@').unwrap_or(user).eq_ignore_ascii_case(message.from),
             Some(("in", part)) => !part.is_empty() && normalise(message.chat, self.decompose).contains(part),
             _ => false,
@@ -183,6 +186,9 @@ mod tests {
         for typed in ["from:bo", "from:carol march", "in:sales march", "in: march", "from:bob april", "bob"] {
             assert!(!Sought::new(typed, nfkd).is_in(message), "{typed}");
         }
+        assert!(Sought::new("march in:\"buro nord\" from:„bob“", nfkd).is_in(message));
+        assert!(!Sought::new("march in:\"nord buro\"", nfkd).is_in(message));
+        assert!(finds("in:\"a b\"", "Log in:\"a b\""));
         assert!(finds("from:carol", "From:Carol, To:Dave"), "a text that has the filter is found by it");
     }
 

@@ -9,6 +9,7 @@ mod error;
 mod folder;
 mod http;
 mod picture;
+mod progress;
 mod seal;
 mod transfer;
 mod transfers;

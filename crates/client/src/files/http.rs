@@ -18,6 +18,7 @@ use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::JoinSet;
 
 use super::error::TransferError;
+use super::progress::Progress;
 use super::transfer::TransferNumber;
 use crate::clock::random_seed;
 use crate::connect::Connector;
@@ -42,6 +43,7 @@ pub(super) struct FileServer {
     disconnected: Arc<Notify>,
     ticket: Option<FileTicket>,
     connection: Option<Connection>,
+    progress: Progress,
 }
 
 struct Connection {
@@ -57,13 +59,21 @@ enum Failure {
 }
 
 impl FileServer {
-    pub(super) const fn new(
+    pub(super) fn new(
         number: TransferNumber,
         connector: Connector,
         reports: mpsc::Sender<(TransferNumber, Report)>,
         disconnected: Arc<Notify>,
     ) -> Self {
-        Self { number, connector, reports, disconnected, ticket: None, connection: None }
+        Self {
+            number,
+            connector,
+            reports,
+            disconnected,
+            ticket: None,
+            connection: None,
+            progress: Progress::default(),
+        }
     }
 
     /// Returns the body of the answer to a request. Each new attempt has a new ticket and a new connection.
@@ -106,12 +116,11 @@ impl FileServer {
         let authorization = format!("Bearer {}", self.ticket().await?);
         let request = Request::builder().method(method).uri(path).header(AUTHORIZATION, authorization);
         let disconnected = Arc::clone(&self.disconnected);
+        let stalled = self.progress.clone().stalled();
         let answer = tokio::select! {
             answer = self.exchange(request, body) => answer.map_err(Failure::temporary)?,
             () = disconnected.notified() => return Err(Failure::temporary("the connection is lost")),
-            () = tokio::time::sleep(Duration::from_millis(FILE_REQUEST_MS_MAX)) => {
-                return Err(Failure::temporary("the server has not answered in time"));
-            }
+            () = stalled => return Err(Failure::temporary("the server has not answered in time")),
         };
         if answer.status().is_success() { Ok(answer.into_body()) } else { Err(Failure::of(&answer)) }
     }
@@ -138,7 +147,7 @@ impl FileServer {
             Some(connection) => connection,
             None => {
                 let (stream, host) = Box::pin(self.connector.open_http()).await?;
-                let (sender, driven) = handshake(TokioIo::new(stream)).await?;
+                let (sender, driven) = handshake(TokioIo::new(self.progress.watch(stream))).await?;
                 let mut task = JoinSet::new();
                 task.spawn(driven);
                 Connection { host, sender, _task: task }

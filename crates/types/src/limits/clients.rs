@@ -84,7 +84,8 @@ pub const CLIENT_READ_BYTES: usize = 64 * 1_024;
 pub const DISCONNECT_MS_MAX: u64 = 1_000;
 /// Maximum number of uploads and downloads that wait or run in a client.
 pub const TRANSFERS_MAX: usize = 256;
-/// Maximum time in milliseconds for one request of a transfer. A part of 1 MiB takes that long at 28 kbit/s.
+/// Maximum time in milliseconds for which a request of a transfer moves no byte. The system may take a whole part of 1 MiB into
+/// its buffer at once, which then needs that long at 28 kbit/s.
 pub const FILE_REQUEST_MS_MAX: u64 = 300_000;
 /// Maximum number of times that an upload asks which parts the server lacks. The second answer is normally empty. A third
 /// is needed if the server has collected the upload during a long interruption.
