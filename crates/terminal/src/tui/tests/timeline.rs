@@ -219,6 +219,7 @@ fn reaction_is_taken_back_by_the_other_form_of_its_emoji() {
     change_item(&mut screen, 4, |message| {
         message.reactions = vec![Reaction::new("\u{2764}\u{fe0f}".to_owned(), vec![user("alice")])];
     });
+    assert!(screen.shows("\u{2764}\u{fe0f}"));
     screen.line("/react \u{2764}");
     assert_eq!(last_sent(&screen), Draft::reaction(reference(4, "bob"), Vec::new()).unwrap());
 }
