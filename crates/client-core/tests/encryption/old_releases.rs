@@ -1,8 +1,10 @@
 //! Servers and members that cannot encrypt, and the writer's choice of plain text.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, Query, WaitReason};
+use std::collections::BTreeSet;
+
+use iris_client_core::{ClientEvent, EncryptionQuery, NewGroup, Query, WaitReason};
 use iris_protocol::Versions;
-use iris_types::{BodyKind, ErrorCode, GroupChange, Policy, Target};
+use iris_types::{BodyKind, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Target};
 
 use super::account::add;
 use super::chat::*;
@@ -215,6 +217,60 @@ fn program_that_has_not_asked_to_wait_is_told_of_an_old_client_and_goes_on() {
     assert_eq!(read(&world, 1, group), ["alert"]);
     assert_eq!(waits(&world, 0), []);
     assert_eq!(old_clients(&world, 0), [cannot_read(&target, &["carol"], true)]);
+}
+
+#[test]
+fn program_can_choose_plain_text_at_any_time_before_the_first_message() {
+    let mut world = world_of(&["alice", "bob"]);
+    let carol = add_old(&mut world, "carol");
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["bob", "carol"]);
+    world.run_for_ms(120_000);
+    world.restart(0);
+    world.calm();
+    assert!(world.devices[0].core.is_idle());
+    allow_plain(&mut world, &target, true);
+    say(&mut world, 0, &target, "at five");
+    assert_eq!(read(&world, carol, group), ["(plain) at five"]);
+}
+
+#[test]
+fn first_message_of_a_program_reaches_an_old_client_that_was_upgraded_after_the_creation() {
+    let mut world = world_of(&["alice"]);
+    add_old(&mut world, "carol");
+    let (group, target) = create_group(&mut world, 0, Policy::ADMINS_ADD, &["carol"]);
+    let carol = add(&mut world, "carol", "phone");
+    world.calm();
+    say(&mut world, 0, &target, "for all");
+    assert_eq!(read(&world, carol, group), ["for all"]);
+    assert_eq!(waits(&world, 0), []);
+}
+
+#[test]
+fn plain_text_is_either_refused_or_written_at_each_moment_of_the_first_key_event() {
+    let mut outcomes = BTreeSet::new();
+    for steps in 0..40 {
+        let mut world = world_of(&["alice", "bob"]);
+        let group = NewGroup {
+            title: GroupTitle::new("Tea").unwrap(),
+            description: GroupDescription::new("").unwrap(),
+            policy: Policy::ADMINS_ADD,
+            members: vec![user("bob")],
+        };
+        let created = world.ask(0, Query::CreateGroup(group));
+        let ClientEvent::GroupCreated { group, .. } = created else { panic!("{created:?}") };
+        for _ in 0..steps {
+            world.step();
+        }
+        let with = Target::Group(group);
+        let answer = world.ask(0, EncryptionQuery::AllowPlainText { with: with.clone(), is_allowed: true });
+        let is_allowed = matches!(answer, ClientEvent::Done { .. });
+        world.drain();
+        say(&mut world, 0, &with, "hello");
+        let expected = if is_allowed { "(plain) hello" } else { "hello" };
+        assert_eq!(read(&world, 1, group), [expected], "after {steps} steps");
+        outcomes.insert(is_allowed);
+    }
+    assert_eq!(outcomes.len(), 2);
 }
 
 fn old_clients(world: &World, at: usize) -> Vec<ClientEvent> {

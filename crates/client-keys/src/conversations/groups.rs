@@ -340,7 +340,8 @@ impl Keys {
         turn: &mut Turn<'_>,
     ) {
         self.with_conversation(with, turn, |conversation, w| {
-            if is_allowed && conversation.record.encrypted_after.is_some() {
+            // The server may already have the key event that is on its way.
+            if is_allowed && (conversation.is_encrypted() || conversation.own_event.is_some()) {
                 return w.cx.fail(query, EncryptionFailure::AlreadyEncrypted);
             }
             conversation.change().allows_plain_text = is_allowed;

@@ -1,6 +1,6 @@
 //! Users whose clients do not encrypt. A group's first MLS group would shut them out for good, so the writer is told. If the
 //! application has asked for that, the MLS group also waits for them or for the writer's choice. Other programs could not
-//! make that choice, and would hang.
+//! make that choice, and would hang. Their MLS group waits only for the first message, before which they can choose plain text.
 //!
 //! Only the server says who these users are. So its word can hold a message back, but never causes plain text.
 
@@ -36,6 +36,23 @@ impl Conversation {
             Some(user) => Err(Halt::Waits(WaitReason::NoKeys { user: user.clone() })),
             None => Ok(()),
         }
+    }
+
+    /// Halts if the creation of a group would shut out the users who have just been reported.
+    pub(super) fn put_off_for_old_clients(&mut self) -> Step {
+        let is_decided = self.is_encrypted() || self.old_clients.are_left_out || self.is_asked_to_write();
+        let Some(user) = self.old_clients.reported.first().filter(|_| !is_decided).cloned() else {
+            return Ok(());
+        };
+        self.old_clients.is_put_off = true;
+        // The first message may come much later, and needs the device lists of that time.
+        self.planning.since = None;
+        Err(Halt::Waits(WaitReason::NoKeys { user }))
+    }
+
+    /// Returns `true` if only a message or a query begins the encryption.
+    pub(super) const fn is_put_off(&self) -> bool {
+        self.old_clients.is_put_off && !self.is_encrypted()
     }
 
     /// Tells the application which of `users` cannot read encrypted messages, unless it knows that.

@@ -89,6 +89,7 @@ impl Conversation {
             self.report_old_clients(w, next.users.keys());
         }
         read?;
+        self.put_off_for_old_clients()?;
         let mut has_changed = self.update_admissions(w, &mut next, &roster);
         has_changed |= self.plan_agreement(w, &mut next)?;
         let (missing, mut surplus) = self.differences(w, &next);

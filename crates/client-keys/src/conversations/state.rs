@@ -399,8 +399,13 @@ impl Conversation {
             || self.planning.is_regular
             || !self.planning.entered.is_empty()
             || self.owes_re_key(w);
-        let is_free = !self.is_refused && !self.writes_plain_text();
-        self.has_sends || self.queries.values().any(GroupQuery::needs_re_key) || has_duty && is_free
+        let is_free = !self.is_refused && !self.writes_plain_text() && !self.is_put_off();
+        self.is_asked_to_write() || has_duty && is_free
+    }
+
+    /// Returns `true` if a message or a query waits for the MLS group.
+    pub(super) fn is_asked_to_write(&self) -> bool {
+        self.has_sends || self.queries.values().any(GroupQuery::needs_re_key)
     }
 
     /// Does all that can be done now.
@@ -428,6 +433,8 @@ impl Conversation {
             (self.planning.is_regular, self.planning.ready) = (true, None);
         }
         let mut write = self.has_to_write(w).then(|| self.prepare_to_write(w));
+        // A message that the outbox is about to bring must not be reported as waiting.
+        write.take_if(|_| self.is_put_off() && !self.is_asked_to_write());
         let mut helped = self.answer_state_queries(w);
         let replayed = if self.reading.replay.is_wanted { self.complete_floors(w) } else { Ok(()) };
         if self.own_event.is_none() && !self.is_refused && !self.is_following() {

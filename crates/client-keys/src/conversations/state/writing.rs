@@ -82,6 +82,8 @@ pub(crate) struct OldClients {
     pub(crate) reported: Vec<UserId>,
     /// `true` if the user or the server has forbidden plain text, so that encryption begins without these users.
     pub(crate) are_left_out: bool,
+    /// `true` if a group's first MLS group waits for a message or a query, because it would shut these users out.
+    pub(crate) is_put_off: bool,
 }
 
 /// A key event that is to follow the last one that the device has applied. It is dropped with the next, whoever wrote it.
