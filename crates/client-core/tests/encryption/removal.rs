@@ -60,6 +60,27 @@ fn removal_as_lost_survives_a_crash_at_each_store() {
 }
 
 #[test]
+fn device_that_is_removed_during_its_removal_of_a_lost_one_says_so_and_completes_it_when_it_is_back() {
+    let mut world = alice_with(&["phone", "laptop", "tablet"]);
+    let key = create_recovery_key(&mut world, 0, None);
+    world.calm();
+    world.turn_off(1);
+    world.change_keys("alice", |keys| assert!(keys.sessions.remove(&device("laptop"))));
+    world.run_for_ms(70_000);
+    world.turn_off(0);
+    world.restart(1);
+    assert_eq!(failure(&mut world, 1, lose("tablet")), EncryptionFailure::NotApproved);
+    assert_eq!(listed(&world, "alice"), ["phone", "tablet"]);
+
+    world.restart(1);
+    world.carry_out(1, EncryptionQuery::Recover { key });
+    world.calm();
+    assert!(world.devices[2].core.is_stopped());
+    assert_eq!(removals(&world), [("laptop".to_owned(), false), ("tablet".to_owned(), true)]);
+    assert_in_order(&world, &[1]);
+}
+
+#[test]
 fn plain_revocation_also_removes_from_the_list() {
     let mut world = alice_with(&["phone", "laptop"]);
     world.carry_out(0, revoke("laptop"));

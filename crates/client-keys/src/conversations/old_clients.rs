@@ -42,7 +42,7 @@ impl Conversation {
     pub(super) fn put_off_for_old_clients(&mut self) -> Step {
         let is_decided = self.is_encrypted() || self.old_clients.are_left_out || self.is_asked_to_write();
         let Some(user) = self.old_clients.reported.first().filter(|_| !is_decided).cloned() else {
-            return Ok(());
+            return Ok(()); // Everybody can read, or the writer goes on without the others.
         };
         self.old_clients.is_put_off = true;
         // The first message may come much later, and needs the device lists of that time.

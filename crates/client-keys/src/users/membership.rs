@@ -267,11 +267,17 @@ impl Users {
 
     pub(super) fn become_removed(&mut self, removal: Removal, cx: &mut Context<'_>) {
         // Only a device that signs out drops its secrets. After a removal by a thief they can be the user's last ones.
-        if self.keys.state.removals.contains_key(&self.device) {
+        let signs_out = self.keys.state.removals.contains_key(&self.device);
+        if signs_out {
             self.revoke_self(cx);
             self.keys.invitation.take(cx);
             self.keys.drop_backups(cx);
             self.forget_root_keys(cx);
+        }
+        // Otherwise the devices that the user wants to remove are still listed, and go as soon as this one is back.
+        if signs_out || removal == Removal::ByIdentityReset {
+            self.keys.state.removals.clear();
+            self.keys.state.dates_of_losses.clear();
         }
         self.keys.drop_key(removal, cx);
         self.membership =

@@ -180,8 +180,6 @@ impl OwnKeys {
         self.new_recovery_key.take(cx);
         self.state.is_listed = false;
         self.state.removed = Some(removal);
-        self.state.removals.clear();
-        self.state.dates_of_losses.clear();
         self.store_state(cx);
     }
 

@@ -251,8 +251,13 @@ impl Users {
     }
 
     fn removal_progress(&self, device: &DeviceId, cx: &Context<'_>) -> Result<Progress, EncryptionFailure> {
-        if self.keys.state.removals.contains_key(device) || cx.requests.has(Tag::Revoke(device.clone())) {
+        let state = &self.keys.state;
+        let plan = state.removals.get(device);
+        if plan.is_some() && state.is_listed || cx.requests.has(Tag::Revoke(device.clone())) {
             Ok(Progress::Waits)
+        } else if let Some(is_lost) = plan {
+            // This device was itself removed meanwhile, so it could only revoke the other one.
+            if *is_lost { Err(EncryptionFailure::NotApproved) } else { Ok(Progress::Done) }
         } else if self.own_list().is_some_and(|list| list.device(device).is_some()) {
             Err(EncryptionFailure::DeviceListUnusable)
         } else {
