@@ -2,7 +2,7 @@
 # The image of a server for daily use is in deploy/container/.
 
 # If rust-toolchain.toml names another version, rustup installs that one.
-FROM docker.io/library/rust:1.95.0-bookworm AS build
+FROM docker.io/library/rust:1.100.1-bookworm AS build
 ARG PROFILE=optimised
 WORKDIR /source
 COPY . .

@@ -68,7 +68,7 @@ async function runPythonTests({ folder, server }) {
 
 test('the wheel', async (t) => {
   const app = await install(t, code('pip wheel'));
-  assert.match(readdirSync(join(app.folder, 'wheels')).join(), /^iris_chat-[\d.]+-cp311-abi3-\w+\.whl$/, 'one wheel, which needs no other');
+  assert.match(readdirSync(join(app.folder, 'wheels')).join(), /^iris_chat-[\d.]+-cp315-abi3-\w+\.whl$/, 'one wheel, which needs no other');
   assert.match(app.shell('.venv/bin/pip show --files iris-chat'), /iris_chat\/py\.typed/);
   await t.test('runs the bot of the manual', LIMIT, (t) => runBot(t, app));
   await t.test('runs the example bot', LIMIT, (t) => runExample(t, app));

@@ -39,7 +39,7 @@ class Device {
     await this.page.bringToFront();
     const search = (wanted, part) => [...document.querySelectorAll(wanted)].find((one) => one.textContent.includes(part));
     return this.page.waitForFunction(search, { polling: 100 }, selector, text).catch(async (cause) => {
-      throw new Error(`no ${selector} with "${text}" in: ${await this.page.$eval('body', (body) => body.innerText)}`, { cause });
+      throw new Error(`no ${selector} with "${text}" in: ${await this.page.$eval('body', (body) => body.textContent)}`, { cause });
     });
   }
 

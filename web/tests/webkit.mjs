@@ -63,7 +63,7 @@ export class WebKit {
 
   /** Waits until a function in the page returns a true value. */
   wait(work, ...args) {
-    return until(() => this.run(work, ...args), async () => `no ${args} in: ${await this.run(() => document.body.innerText)}`);
+    return until(() => this.run(work, ...args), async () => `no ${args} in: ${await this.run(() => document.body.textContent)}`);
   }
 
   /** Waits for the first element of `selector` that contains `text`, and returns its path. */

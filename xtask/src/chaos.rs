@@ -22,8 +22,9 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/python3/dist-packages/psycopg2", "python3-psycopg2"),
 ];
 /// Version of Patroni. That of Debian 12 has no `synchronous_mode: quorum`.
-const PATRONI: &str = "4.1.5";
+const PATRONI: &str = "4.1.6";
 /// All libraries that Patroni needs with etcd. pip adds none, so a commit always tests and packages the same code.
+/// Patroni accepts no newer ydiff.
 const LIBRARIES: &str = "click==8.5.1 dnspython==2.9.2 prettytable==3.19.0 psutil==7.2.2 python-dateutil==4.0.0 \
                          python-etcd==0.4.5 pyyaml==6.0.5 tzdata==2026.6 urllib3==2.8.1 wcwidth==0.9.7 ydiff==1.4.2";
 /// File of an installation with the [`LIBRARIES`] that it has.

@@ -14,7 +14,7 @@ use crate::{process, tools, web, wheel};
 /// List of the scripts that are older than their linter, and are not checked. It never grows.
 const EXEMPT: &str = ".config/lint-exempt.txt";
 /// Packages with the tools for Python.
-const PYTHON_TOOLS: [&str; 2] = ["ruff==0.16.9", "mypy==2.3.0"];
+const PYTHON_TOOLS: [&str; 2] = ["ruff==0.17.9", "mypy==2.5.0"];
 const BIOME: &str = "web/node_modules/@biomejs/biome/bin/biome";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

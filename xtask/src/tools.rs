@@ -6,7 +6,6 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::LazyLock;
 
 use anyhow::Result;
 
@@ -17,26 +16,24 @@ use crate::tier::Tier;
 /// Subcommands of cargo, with versions that the pinned compiler can build.
 const SUBCOMMANDS: [(&str, &str); 3] =
     [("cargo-deny", "0.19.0"), ("cargo-machete", "0.9.1"), ("cargo-nextest", "0.9.132")];
-/// The oldest Node that the SDK supports with SQLite.
-const NODE: &str = "22.13";
+/// The oldest Node that the SDK supports.
+const NODE: &str = "26";
 /// The npm that goes with it. That of Debian runs only under Debian's Node.
-const NPM: &str = "npm@10.9.2";
+const NPM: &str = "npm@11.21.3";
+/// The oldest Python that the Python package supports.
+const PYTHON: &str = "3.15";
 /// Folders of the target directory that have programs.
-const FOLDERS: &[&str] = &["tools/bin", "promtool", "collector/bin", "seaweedfs/bin", "actionlint/bin"];
-
-/// `true` if the system's Node can run the tests without SQLite. That of Debian 12 cannot.
-static IS_SYSTEM_NODE_ENOUGH: LazyLock<bool> = LazyLock::new(|| {
-    let script = "process.exitCode = process.features.require_module ? 0 : 1";
-    succeeds(Command::new("node").args(["--eval", script]))
-});
+const FOLDERS: &[&str] =
+    &["tools/bin", "promtool", "collector/bin", "seaweedfs/bin", "actionlint/bin", "node/bin", "cpython/bin"];
 
 /// Installs all tools of a tier at its start, so that one which cannot be had is named early.
 pub(crate) fn install_all(root: &Path, tier: Tier) -> Result<Outcome> {
     let mut all = Outcome::NOTHING;
     if tier == Tier::Full {
         all = all.and(install_seaweedfs(root)?).and(install_collector(root)?).and(install_actionlint(root)?);
+        all = all.and(install_python(root)?);
     }
-    Ok(all.and(install_node_with_sqlite(root)?).and(install(root)?))
+    Ok(all.and(install_node(root)?).and(install(root)?))
 }
 
 /// Installs the missing subcommands of cargo.
@@ -80,21 +77,24 @@ pub(crate) fn install_kubernetes(root: &Path) -> Result<Outcome> {
 
 /// Installs a Node for [`command`], unless the system's is new enough.
 pub(crate) fn install_node(root: &Path) -> Result<Outcome> {
-    if *IS_SYSTEM_NODE_ENOUGH { Ok(Outcome::PASSED) } else { install_node_with_sqlite(root) }
-}
-
-/// Installs a Node for [`node_with_sqlite`], unless the system's has that module.
-pub(crate) fn install_node_with_sqlite(root: &Path) -> Result<Outcome> {
     let folder = directory(root, "node");
-    let has_sqlite = || succeeds(node_with_sqlite(root).args(["--eval", "require('node:sqlite')"]));
-    if install_packages(&format!("nodejs={NODE}"), &folder, has_sqlite)?.is_passed() {
+    let script = format!("process.exitCode = parseInt(process.versions.node) >= {NODE} ? 0 : 1");
+    let is_there = || succeeds(command(root, "node").args(["--eval", &script]));
+    if install_packages(&format!("nodejs={NODE}"), &folder, is_there)?.is_passed() {
         return Ok(Outcome::PASSED);
     }
     let architecture = if cfg!(target_arch = "aarch64") { "arm64" } else { "x64" };
     let mut command = Command::new("npm");
     command.args(["install", "--global", "--ignore-scripts", "--prefix"]).arg(folder);
-    command.args([&format!("node-linux-{architecture}@{NODE}.1"), NPM]);
+    command.args([&format!("node-linux-{architecture}@{NODE}"), NPM]);
     Ok(process::run_build(command)?.or_skipped(format!("Node {NODE} or later")))
+}
+
+/// Installs a Python for [`command`], unless the system's is new enough.
+pub(crate) fn install_python(root: &Path) -> Result<Outcome> {
+    let script = format!("import sys; sys.exit(sys.version_info < ({}))", PYTHON.replace('.', ", "));
+    let is_there = || succeeds(command(root, "python3").args(["-c", &script]));
+    install_packages(&format!("python={PYTHON} pip"), &directory(root, "cpython"), is_there)
 }
 
 /// Installs packages of conda-forge, separated by spaces, into `directory`, unless their program `is_there`.
@@ -115,30 +115,21 @@ fn install_packages(packages: &str, directory: &Path, is_there: impl Fn() -> boo
 
 /// Returns a command that runs in the repository, and finds the tools.
 pub(crate) fn command(root: &Path, program: impl Into<OsString>) -> Command {
-    command_with(root, program.into(), !*IS_SYSTEM_NODE_ENOUGH)
-}
-
-pub(crate) fn cargo(root: &Path) -> Command {
-    command(root, "cargo")
-}
-
-/// Returns the command of a Node that has SQLite. The programs that it starts find the same one.
-pub(crate) fn node_with_sqlite(root: &Path) -> Command {
-    command_with(root, "node".into(), true)
-}
-
-fn command_with(root: &Path, program: OsString, has_own_node: bool) -> Command {
     let mut path = OsString::new();
-    for folder in FOLDERS.iter().copied().chain(has_own_node.then_some("node/bin")) {
+    for folder in FOLDERS {
         path.push(directory(root, folder));
         path.push(":");
     }
     path.push(env::var_os("PATH").unwrap_or_default());
     // Servers such as nginx are there, and Debian searches it only for root.
     path.push(":/usr/sbin");
-    let mut command = Command::new(program);
+    let mut command = Command::new(program.into());
     command.current_dir(root).env("PATH", path).env("NODE_NO_WARNINGS", "1");
     command
+}
+
+pub(crate) fn cargo(root: &Path) -> Command {
+    command(root, "cargo")
 }
 
 pub(crate) fn is_present(root: &Path, tool: &str) -> bool {

@@ -12,7 +12,7 @@ use crate::inputs::Input;
 use crate::outcome::Outcome;
 use crate::record::Record;
 use crate::tier::Tier;
-use crate::{build, process, tools, web};
+use crate::{build, process, web};
 
 const FOLDER: &str = "web/tests";
 const TEST: &str = ".test.mjs";
@@ -88,9 +88,6 @@ pub(crate) fn sdk(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
 
 /// Tests the SDK with its keys in SQLite.
 pub(crate) fn node(root: &Path, tier: Tier, record: &Record) -> Result<Outcome> {
-    if let skipped @ Outcome::Skipped(_) = tools::install_node_with_sqlite(root)? {
-        return Ok(skipped);
-    }
     let full = [NODE, BOTH_STORES, &[NODE_BOT]].concat();
     Tests { root, tier, record, store: Store::Sqlite }.run_whole(tier.choose(NODE, &full))
 }
@@ -177,7 +174,6 @@ impl Tests<'_> {
     fn command(&self, path: &str, pattern: &str) -> Result<Command> {
         let mut command = web::node_command(self.root, &[]);
         if self.store == Store::Sqlite {
-            command = tools::node_with_sqlite(self.root);
             command.env("IRIS_STORE", "sqlite");
         }
         command.args(["--test", "--test-reporter=tap", &format!("--test-name-pattern={pattern}"), path]);

@@ -16,6 +16,9 @@ pub(crate) fn test(root: &Path) -> Result<Outcome> {
     if let Some(missing) = web::missing() {
         return Ok(missing);
     }
+    if let skipped @ Outcome::Skipped(_) = tools::install_python(root)? {
+        return Ok(skipped);
+    }
     let target = process::target_directory(root);
     let place = target.join("python");
     let profile = build::write_debug_profile(root, &place)?;

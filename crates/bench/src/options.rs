@@ -43,6 +43,7 @@ pub enum Scenario {
     #[command(hide = true, mut_arg("kills", shown))]
     Crash(Arguments),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
+    #[allow(clippy::duplicated_attributes, reason = "each `shown` belongs to another argument")]
     #[command(mut_arg("senders", shown), mut_arg("recipients", shown), mut_arg("messages", shown))]
     Fill(Arguments),
     /// Write a document from the JSON results of benchmarks

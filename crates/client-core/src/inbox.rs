@@ -234,7 +234,7 @@ impl Inbox {
     }
 
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
-        if let Sync::At(at) = self.sync { Some(at).filter(|_| self.has_room()) } else { None }
+        if let Sync::At(at) = self.sync { self.has_room().then_some(at) } else { None }
     }
 
     /// Returns the time by which the device has to acknowledge its new entries, even if no further ones arrive. `None`

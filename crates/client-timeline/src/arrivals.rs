@@ -21,7 +21,7 @@ fn arrival_of(message: InboxMessage, is_late: bool) -> Arrival {
     let InboxMessage { conversation, seq, id, from, with, sent_at, body, .. } = message;
     Arrival::Message(ArrivedMessage {
         with: with.target(conversation),
-        title: Some(with).filter(|_| !is_late),
+        title: (!is_late).then_some(with),
         number: None,
         is_imported: false,
         entry: HistoryEntry { seq, id, from, sent_at, body },

@@ -73,6 +73,7 @@ fn token(secret_file: &Path, user: &UserId) -> Result<String, String> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_err(|error| error.to_string())?;
     let id = format!("{user}-{}", now.as_nanos());
     let claims = json!({ "sub": user.as_str(), "iat": now.as_secs(), "exp": now.as_secs() + 600, "jti": id });
-    let key = jsonwebtoken::EncodingKey::from_secret(secret.trim_ascii());
+    let key =
+        jsonwebtoken::EncodingKey::from_secret(secret.trim_ascii()).map_err(|error| error.to_string())?;
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).map_err(|error| error.to_string())
 }

@@ -143,10 +143,12 @@ impl TokenSecret {
         web_push.copy_from_slice(
             hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris web push").as_ref(),
         );
+        // The library refuses only an empty secret.
+        let empty = |_| WeakSecret::Short(0);
         Ok(Self {
             web_push,
-            verifying: DecodingKey::from_secret(bytes),
-            signing: EncodingKey::from_secret(bytes),
+            verifying: DecodingKey::from_secret(bytes).map_err(empty)?,
+            signing: EncodingKey::from_secret(bytes).map_err(empty)?,
             challenges: hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()),
             tickets: hmac::Key::new(hmac::HMAC_SHA256, tickets.as_ref()),
             status: SecretStatus::default(),

@@ -141,13 +141,11 @@ impl FileStore {
     }
 
     /// Returns all parts of all files, in any order. Objects with other names are left out.
-    #[must_use]
     pub fn all_parts(&self) -> BoxStream<'static, Result<(StoredFile, u32), FileStoreError>> {
         self.all_sizes().map_ok(|(name, _)| name).boxed()
     }
 
     /// Does the same as [`Self::all_parts`], and adds the length of each part in bytes.
-    #[must_use]
     pub fn all_sizes(&self) -> Listing {
         let dependency = Arc::clone(&self.access.dependency);
         let record = move |error: &FileStoreError| dependency.record(LIST, Instant::now(), Some(&error.text));

@@ -37,7 +37,7 @@ impl Proxy {
         if proxy.is_empty() || is_exception(exceptions, target) {
             return Ok(None);
         }
-        let found = Matcher::builder().https(proxy).build().intercept(target);
+        let found = Matcher::builder().https(proxy).build_lossy().intercept(target);
         // The error does not repeat the value, because that may contain a password.
         let found =
             found.filter(|found| matches!(found.uri().scheme_str(), Some("http" | "https"))).context(
@@ -104,7 +104,7 @@ fn variable(name: &str) -> String {
 fn is_exception(exceptions: &str, target: &Uri) -> bool {
     let authority = authority_with_port(target);
     exceptions.split([',', ' ']).any(|entry| {
-        let matcher = Matcher::builder().https("proxy").no(entry.trim_start_matches('*')).build();
+        let matcher = Matcher::builder().https("proxy").no(entry.trim_start_matches('*')).build_lossy();
         entry == "*" || entry.eq_ignore_ascii_case(&authority) || matcher.intercept(target).is_none()
     })
 }

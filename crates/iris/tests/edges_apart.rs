@@ -212,7 +212,7 @@ fn probe(
 ) -> (bool, Option<CertificateDer<'static>>) {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(cluster.directory.join("iris-certs/ca.pem")).unwrap()).unwrap();
-    let builder = rustls::ClientConfig::builder().with_root_certificates(roots);
+    let builder = crate::support::tls::client().with_root_certificates(roots);
     let mut config = match files {
         Some((certificate, key)) => builder.with_client_auth_cert(vec![certificate], key).unwrap(),
         None => builder.with_no_client_auth(),
@@ -296,7 +296,7 @@ fn edge_gives_nothing_to_a_false_core() {
         ("expired", forge(&cluster, own, &core, now - hour), false),
         ("a core", forge(&cluster, own, &core, now + hour), true),
     ] {
-        let builder = rustls::ServerConfig::builder().with_no_client_auth();
+        let builder = crate::support::tls::server().with_no_client_auth();
         let mut config = builder.with_single_cert(vec![certificate], key).unwrap();
         config.alpn_protocols = vec![ALPN_OF_EDGES.to_vec()];
         assert_eq!(gets_something(&mut accept_link(&listener, config)), is_greeted, "{case}");

@@ -67,7 +67,7 @@ mod tests {
         let saved = "\u{feff}0123456789\u{2013}abcdefghij klmnopqrstuv ".as_bytes();
         assert_eq!(read(clean), (clean.to_vec(), None));
         assert_eq!(read(saved), (clean.to_vec(), Some(saved.to_vec())));
-        let random: Vec<u8> = (200..240).chain([b' ']).collect();
+        let random: Vec<u8> = (200..240).chain(*b" ").collect();
         assert_eq!(read(&random), (random, None));
     }
 }

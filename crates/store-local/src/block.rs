@@ -67,7 +67,7 @@ pub(crate) fn write(into: &mut [u8], number: u32, owner: Owner, position: u64, p
 
 /// Fills `into` with blank blocks: valid blocks without owner and payload. The first has the number `number`.
 pub(crate) fn write_blank(into: &mut [u8], number: u32) {
-    for (number, block) in (number..).zip(into.chunks_exact_mut(BLOCK_BYTES)) {
+    for (number, block) in (number..).zip(into.as_chunks_mut::<BLOCK_BYTES>().0) {
         write(block, number, Owner::default(), 0, [&[], &[]]);
     }
 }

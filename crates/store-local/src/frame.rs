@@ -86,7 +86,7 @@ pub(crate) fn write(into: &mut Vec<u8>, owner: Owner, first: u32, header: &Heade
     into.clear();
     into.resize(blocks(body.len()) as usize * BLOCK_BYTES, 0);
     let mut rest = body;
-    for (index, bytes) in into.chunks_exact_mut(BLOCK_BYTES).enumerate() {
+    for (index, bytes) in into.as_chunks_mut::<BLOCK_BYTES>().0.iter_mut().enumerate() {
         let head = if index == 0 { &head[..] } else { &[] };
         let (piece, behind) = rest.split_at(rest.len().min(PAYLOAD_BYTES - head.len()));
         let number = first.saturating_add(u32::try_from(index).unwrap_or(u32::MAX));
@@ -176,7 +176,7 @@ mod tests {
             let mut laid = Vec::new();
             let link = write(&mut laid, OWNER, 4, &HEADER, &body);
             let mut payload = Vec::new();
-            for (number, bytes) in (4..).zip(laid.chunks_exact(BLOCK_BYTES)) {
+            for (number, bytes) in (4..).zip(laid.as_chunks::<BLOCK_BYTES>().0) {
                 let block = block::read(bytes, number);
                 assert!(block.as_ref().is_some_and(|block| block.owner == OWNER && block.position == 5));
                 payload.extend_from_slice(block.map_or(&[], |block| block.payload));

@@ -187,11 +187,11 @@ impl DurablePositions {
             return None;
         }
         let count = u16::from_be_bytes([head[6], head[7]]) as usize;
-        let entry = |bytes: &[u8]| {
+        let entry = |bytes: &[u8; 24]| {
             let (log, position) = bytes.split_first_chunk::<16>()?;
             Some((LogId(*log), u64::from_be_bytes(position.try_into().ok()?)))
         };
-        let logs = rest.get(..count * 24)?.chunks_exact(24).map(entry).collect::<Option<_>>()?;
+        let logs = rest.get(..count * 24)?.as_chunks().0.iter().map(entry).collect::<Option<_>>()?;
         Some(Self { registers: u64::from_be_bytes(head[8..].try_into().ok()?), logs })
     }
 }

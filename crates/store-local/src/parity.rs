@@ -146,7 +146,7 @@ impl<'a> Writer<'a> {
 
     fn write_pages(&mut self) -> Result<(), DiskError> {
         self.file.write_at(self.written * PAGE, &self.buffer)?;
-        for page in self.buffer.chunks_exact(PAGE_BYTES) {
+        for page in self.buffer.as_chunks::<PAGE_BYTES>().0 {
             let from = (self.written % self.layout.parity) as usize * PAGE_BYTES;
             match self.parity.get_mut(from..from + PAGE_BYTES) {
                 // The first page of a group is copied, which is faster. Small files have no other pages.

@@ -156,7 +156,7 @@ impl<'a> Cursor<'a> {
         }
         // If the range ends in this run, the next run is not opened. An unreadable next run then does no harm.
         self.next_part = match self.range.direction {
-            Direction::Forward => Some(part + 1).filter(|_| to.is_none_or(|to| &*root.last_key < to)),
+            Direction::Forward => to.is_none_or(|to| &*root.last_key < to).then_some(part + 1),
             Direction::Backward => part.checked_sub(1).filter(|_| from < &*root.first_key),
         };
         let may_have = !is_before && !is_behind && root.may_contain(self.range.prefix);

@@ -2,7 +2,7 @@
 
 use iris_types::Timestamp;
 use jiff::tz::TimeZone;
-use jiff::{Timestamp as Instant, Zoned};
+use jiff::{Timestamp as Instant, ZonedDateTime};
 
 /// Time zone of the process: the value of `TZ`, or else the machine's time zone, or else UTC.
 #[derive(Clone, Debug)]
@@ -20,10 +20,10 @@ impl LocalTime {
         Self { zone: TimeZone::UTC }
     }
 
-    pub(crate) fn at(&self, at: Timestamp) -> Zoned {
+    pub(crate) fn at(&self, at: Timestamp) -> ZonedDateTime {
         let millis = i64::try_from(at.0).unwrap_or_default();
         // Only a faulty server sends a time outside the calendar. It is shown as the start of 1970.
-        Instant::from_millisecond(millis).unwrap_or_default().to_zoned(self.zone.clone())
+        Instant::from_millisecond(millis).unwrap_or_default().to_zoned_datetime(self.zone.clone())
     }
 
     /// Returns a time like `21:04`.

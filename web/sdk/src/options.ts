@@ -38,7 +38,7 @@ export interface Options {
    */
   background?: boolean;
   /**
-   * Under Node 22.13 or later: the directory for the device's keys and messages, which one client uses at a time. It is created
+   * Under Node: the directory for the device's keys and messages, which one client uses at a time. It is created
    * with the mode 0700, and refused if other users have access to it.
    */
   state?: string;

@@ -37,7 +37,7 @@ test('without the option, or without the entry point for Node, the error says wh
     await Iris.connect({ user: 'bot', device: 'one', state: ${JSON.stringify(newStateDirectory())} }).catch(({ message }) => console.log(message));
   `);
   assert.match(refusal('', '../../sdk/dist/index.js'), /condition `node`/);
-  assert.match(refusal('process.getBuiltinModule = () => undefined;', '@iris/sdk'), /Node 22\.13 or later/);
+  assert.match(refusal('process.getBuiltinModule = () => undefined;', '@iris/sdk'), /Node 26 or later/);
 });
 
 test('only its owner can enter the directory', async () => {

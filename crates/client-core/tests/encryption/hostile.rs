@@ -76,8 +76,8 @@ fn key_events_of_an_outsider_take_numbers_and_change_nothing() {
         number: KeyEventNumber(number),
         author: user(author),
     };
-    for at in 0..2 {
-        assert_eq!(world.devices[at].alarms(), [(2, "eve"), (3, "alice"), (4, "bob")].map(invalid));
+    for device in &world.devices[..2] {
+        assert_eq!(device.alarms(), [(2, "eve"), (3, "alice"), (4, "bob")].map(invalid));
     }
 }
 

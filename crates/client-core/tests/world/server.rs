@@ -225,7 +225,7 @@ impl Server {
             let (from, body) = (from.clone(), body.clone());
             let message = InboxMessage { conversation, seq, id, from, with, origin, sent_at, body };
             let place = self.append(&owner, InboxItem::Message(message), &mut pushes);
-            offset = offset.or(Some(place).filter(|_| is_own));
+            offset = offset.or(is_own.then_some(place));
         }
         let sent = Sent { id, conversation, seq, sent_at, offset: None, durability: Durability::Quorum };
         self.dedup.insert((conversation, from.clone(), id), (sent, send.body.clone()));

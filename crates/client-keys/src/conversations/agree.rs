@@ -71,7 +71,7 @@ impl Conversation {
         }
         let mark = next.users.get(user).and_then(|admission| admission.list);
         let Some(mark) = mark.filter(|mark| mark.identity == agreement.identity) else {
-            agreement.failure = Some(EncryptionFailure::SafetyNumberChanged).filter(|_| mark.is_some());
+            agreement.failure = mark.is_some().then_some(EncryptionFailure::SafetyNumberChanged);
             return Ok(false);
         };
         if let Some((since, admission)) = self.floors.of.offer(w.me, user).zip(next.users.get_mut(user)) {

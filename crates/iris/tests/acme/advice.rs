@@ -50,7 +50,7 @@ fn front(
 ) -> SocketAddr {
     let certificate = CertificateDer::from_pem_file(server.file("server.pem")).unwrap();
     let key = PrivateKeyDer::from_pem_file(server.file("server.key")).unwrap();
-    let builder = rustls::ServerConfig::builder_with_protocol_versions(&[&rustls::version::TLS12]);
+    let builder = crate::support::tls::server_with(&[&rustls::version::TLS12]);
     let config = Arc::new(builder.with_no_client_auth().with_single_cert(vec![certificate], key).unwrap());
     listen(move |socket| {
         let address = socket.local_addr().unwrap();

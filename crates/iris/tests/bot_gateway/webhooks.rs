@@ -68,7 +68,7 @@ impl Authority {
         let params = CertificateParams::new(vec![host.to_owned()]).unwrap();
         let chain = vec![params.signed_by(&key, &self.issuer).unwrap().der().clone()];
         let key = PrivateKeyDer::Pkcs8(key.serialize_der().into());
-        Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(chain, key).unwrap())
+        Arc::new(crate::support::tls::server().with_no_client_auth().with_single_cert(chain, key).unwrap())
     }
 }
 

@@ -13,6 +13,7 @@ pub mod pages;
 pub mod regions;
 pub mod relay;
 pub mod service;
+pub mod tls;
 pub mod waiting;
 pub mod watch;
 

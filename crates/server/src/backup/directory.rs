@@ -377,7 +377,7 @@ fn name_of(at: Timestamp) -> Result<String> {
 pub(super) fn time_of(name: &str) -> Option<Timestamp> {
     let time = name.strip_suffix(INCOMPLETE).unwrap_or(name);
     let parsed = jiff::civil::DateTime::strptime(TIME, time).ok()?;
-    let at = parsed.to_zoned(jiff::tz::TimeZone::UTC).ok()?.timestamp().as_millisecond();
+    let at = parsed.to_zoned_datetime(jiff::tz::TimeZone::UTC).ok()?.timestamp().as_millisecond();
     let at = Timestamp(u64::try_from(at).ok()?);
     name_of(at).is_ok_and(|name| name == time).then_some(at)
 }

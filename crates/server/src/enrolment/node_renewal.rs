@@ -70,7 +70,7 @@ pub(crate) async fn run(health: Health) -> Infallible {
     let mut failure: Option<String> = None;
     loop {
         let Some(validity) = credentials.node_validity() else {
-            return std::future::pending().await; // This is no node of a cluster.
+            std::future::pending::<!>().await // This is no node of a cluster.
         };
         let now = wall();
         let mut pause_ms = validity.renewal_at().millis_since(now);

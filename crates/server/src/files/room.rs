@@ -38,7 +38,7 @@ impl DiskRoom {
     /// Subtracts a part at once. Returns `None` if there is no room left. The last part may exceed the room.
     pub(super) fn claim(self: &Arc<Self>, bytes: u64) -> Option<Claim> {
         let add = |accepted| (accepted < self.limit.load(Ordering::SeqCst)).then_some(accepted + bytes);
-        self.accepted.fetch_update(Ordering::SeqCst, Ordering::SeqCst, add).ok()?;
+        self.accepted.try_update(Ordering::SeqCst, Ordering::SeqCst, add).ok()?;
         Some(Claim { room: Arc::clone(self), bytes })
     }
 }

@@ -18,7 +18,7 @@ pub(crate) fn parse_master_key(text: &[u8], source: &str) -> Result<Zeroizing<[u
             "the master key in {source} is not 64 hexadecimal digits: it has {found}, and {others} other characters"
         );
     }
-    for (byte, pair) in key.iter_mut().zip(text.chunks_exact(2)) {
+    for (byte, pair) in key.iter_mut().zip(text.as_chunks::<2>().0) {
         *byte = digits(pair).with_context(|| format!("the master key in {source} is not hexadecimal"))?;
     }
     if key.iter().all(|byte| *byte == key[0]) {

@@ -6,7 +6,7 @@ const SQLITE_BUSY = 5;
 export function loadSqlite() {
     const sqlite = process.getBuiltinModule?.('node:sqlite');
     if (!sqlite)
-        throw new IrisError('unsupported', `the option \`state\` needs Node 22.13 or later, and this is ${process.version}`);
+        throw new IrisError('unsupported', `the option \`state\` needs Node 26 or later, and this is ${process.version}`);
     return sqlite;
 }
 export class Sql {

@@ -27,7 +27,7 @@ const SQLITE_BUSY = 5;
 /** Loads the module only when it is needed, because programs that bring their own IndexedDB run on a Node without it. */
 export function loadSqlite(): Sqlite {
   const sqlite = process.getBuiltinModule?.('node:sqlite') as Sqlite | undefined;
-  if (!sqlite) throw new IrisError('unsupported', `the option \`state\` needs Node 22.13 or later, and this is ${process.version}`);
+  if (!sqlite) throw new IrisError('unsupported', `the option \`state\` needs Node 26 or later, and this is ${process.version}`);
   return sqlite;
 }
 
