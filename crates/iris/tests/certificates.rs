@@ -27,7 +27,7 @@ impl Authority {
         params.distinguished_name.push(DnType::CommonName, name);
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         params.not_after = date_time_ymd(end, 1, 1);
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         let certificate =
             parent.map_or_else(|| params.self_signed(&key), |parent| params.signed_by(&key, &parent.issuer));
         Self { pem: certificate.unwrap().pem(), issuer: Issuer::new(params, key) }
@@ -37,7 +37,7 @@ impl Authority {
     fn issue(&self, change: impl FnOnce(&mut CertificateParams)) -> [String; 2] {
         let mut params = CertificateParams::new(["localhost".to_owned()]).unwrap();
         change(&mut params);
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         [params.signed_by(&key, &self.issuer).unwrap().pem(), key.serialize_pem()]
     }
 

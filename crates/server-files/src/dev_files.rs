@@ -118,7 +118,7 @@ impl DevFiles {
             KeyPair::from_pem(&crate::read_pem(&self.authority_key())?)
                 .with_context(|| format!("{} is not a private key", self.authority_key().display()))?
         } else {
-            let key = KeyPair::generate()?;
+            let key = crate::new_certificate_key()?;
             write_private(&self.authority_key(), key.serialize_pem().as_bytes())?;
             write_new(&self.authority(), authority.self_signed(&key)?.pem().as_bytes(), 0o644)?;
             key
@@ -128,7 +128,9 @@ impl DevFiles {
             server.subject_alt_names.push(SanType::IpAddress(address.parse()?));
         }
         server.distinguished_name.push(DnType::CommonName, "Iris development server");
-        let key = KeyPair::generate()?;
+        // Python refuses a certificate without it.
+        server.use_authority_key_identifier_extension = true;
+        let key = crate::new_certificate_key()?;
         let issuer = Issuer::new(authority, authority_key);
         let certificate = server.signed_by(&key, &issuer)?;
         write_new(&self.certificate(), certificate.pem().as_bytes(), 0o644)?;

@@ -8,6 +8,7 @@
 
 #![forbid(unsafe_code)]
 
+mod certificate_key;
 mod clock;
 mod dev_files;
 mod pem_file;
@@ -17,6 +18,7 @@ mod ready;
 mod terminal_key;
 mod token_secret;
 
+pub use certificate_key::new_certificate_key;
 pub use clock::{date, wall};
 pub use dev_files::DevFiles;
 pub use pem_file::{read_pem, read_private_pem};

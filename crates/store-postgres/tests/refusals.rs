@@ -105,7 +105,7 @@ impl Authority {
     fn new() -> Self {
         let mut params = CertificateParams::new(Vec::new()).unwrap();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         let mut trusted = RootCertStore::empty();
         trusted.add(CertificateDer::from(params.self_signed(&key).unwrap())).unwrap();
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
@@ -121,7 +121,7 @@ impl Authority {
 #[test]
 fn server_needs_a_certificate_of_a_trusted_authority() {
     let (authority, other) = (Authority::new(), Authority::new());
-    let key = KeyPair::generate().unwrap();
+    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
     let params = CertificateParams::new(vec!["localhost".to_owned()]).unwrap();
     let certificate = params.signed_by(&key, &authority.0).unwrap();
     let reserved = ReservedPort::any();

@@ -36,7 +36,7 @@ impl SeaweedFs {
             "actions": ["Admin", "Read", "Write", "List"],
         });
         std::fs::write(directory.join("s3.json"), json!({"identities": [identity]}).to_string()).unwrap();
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         let params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).unwrap();
         std::fs::write(directory.join(CERTIFICATE), params.self_signed(&key).unwrap().pem()).unwrap();
         write_private(&directory.join("s3.key"), key.serialize_pem().as_bytes());

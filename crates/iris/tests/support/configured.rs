@@ -58,7 +58,9 @@ impl Configured {
         // OpenSSL takes a certificate with the name of its issuer for self-signed.
         params.distinguished_name.push(rcgen::DnType::CommonName, "test authority");
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let key = KeyPair::generate().unwrap();
+        // Python demands this, and the identifier of this key in each certificate.
+        params.key_usages = vec![rcgen::KeyUsagePurpose::KeyCertSign];
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         std::fs::write(directory.join("ca.pem"), params.self_signed(&key).unwrap().pem()).unwrap();
         let nowhere = SocketAddr::from(([0, 0, 0, 0], 0));
         let server = Self {
@@ -124,9 +126,10 @@ impl Configured {
             params.subject_alt_names.push(SanType::IpAddress(address.into()));
         }
         let (now, distance) = (SystemTime::now(), DAY * days.unsigned_abs());
+        params.use_authority_key_identifier_extension = true;
         params.not_before = (now - 400 * DAY).into();
         params.not_after = if days < 0 { now - distance } else { now + distance }.into();
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         let certificate = params.signed_by(&key, &self.authority).unwrap();
         std::fs::write(self.file("server.pem"), certificate.pem()).unwrap();
         write_private(&self.file("server.key"), key.serialize_pem().as_bytes());

@@ -17,14 +17,14 @@ impl Authority {
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         params.distinguished_name.push(DnType::CommonName, name);
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         Self { certificate: params.self_signed(&key).unwrap(), issuer: Issuer::new(params, key) }
     }
 
     /// Returns a node of this authority that also trusts `other`, and shows it in its chain.
     fn node(&self, node: &str, role: NodeRole, other: &Self) -> Identity {
         let names = NodeNames { cluster: "test".into(), node: node.into(), roles: vec![role] };
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
         let own = CertificateParams::new(names.dns_names()).unwrap().signed_by(&key, &self.issuer).unwrap();
         let trusted = self.certificate.pem() + &other.certificate.pem();
         Identity::from_pem(trusted.as_bytes(), own.pem().as_bytes(), key.serialize_pem().as_bytes()).unwrap()

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_link_tls::{Identity, JoinConnection, NodeRole};
-use iris_server_files::{date, wall};
+use iris_server_files::{date, new_certificate_key, wall};
 use iris_server_limits::{CERTIFICATES_READ_MS, FIRST_NODE_CERTIFICATE_MS_MAX, RENEWAL_PAUSE_MS_MAX};
-use rcgen::{KeyPair, PublicKeyData as _};
+use rcgen::PublicKeyData as _;
 use x509_parser::pem::Pem;
 use zeroize::Zeroizing;
 
@@ -107,7 +107,7 @@ async fn renew(health: &Health) -> Result<()> {
 impl Applicant<'_> {
     /// Returns a new certificate followed by its key, or `None` if the cores cannot sign.
     async fn apply(&self) -> Result<Option<Zeroizing<String>>> {
-        let key = KeyPair::generate()?;
+        let key = new_certificate_key()?;
         let certificate = match Signer::read(self.cluster) {
             Ok(Some(signer)) => Some(signer.sign(&self.cluster.node, self.roles, key.der_bytes())?),
             Ok(None) => self.ask_cores(key.der_bytes()).await?,

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use iris_link_tls::NodeRole;
-use iris_server_files::{hexadecimal, random, read_pem};
+use iris_server_files::{hexadecimal, new_certificate_key, random, read_pem};
 use iris_store_postgres::{OpenError, Password, Problem};
-use rcgen::{KeyPair, PublicKeyData as _};
+use rcgen::PublicKeyData as _;
 use toml::Value;
 
 use super::database_url::DatabaseUrl;
@@ -227,7 +227,7 @@ fn write_identity(cluster: &Cluster) -> Result<()> {
         write_public(&cluster.ca_file, &certificate)?;
     }
     let signer = Signer::read(cluster)?.context(HOW_TO_DELEGATE)?;
-    let key = KeyPair::generate()?;
+    let key = new_certificate_key()?;
     files::replace_secret(&cluster.key_file, key.serialize_pem().as_bytes())?;
     let roles = [NodeRole::Edge, NodeRole::Core];
     write_public(&cluster.certificate_file, &signer.sign(&cluster.node, &roles, key.der_bytes())?)

@@ -11,12 +11,12 @@ use futures_util::StreamExt as _;
 use futures_util::future::{AbortHandle, Abortable, abortable, join_all};
 use futures_util::stream::FuturesUnordered;
 use iris_link_tls::{Identity, NodeRole, answer_join, to_evict};
-use iris_server_files::wall;
+use iris_server_files::{new_certificate_key, wall};
 use iris_server_limits::{
     ACCEPT_PAUSE_MS, CERTIFICATES_READ_MS, JOIN_TOKEN_MS, LINK_CONNECT_MS_MAX, LINK_HANDSHAKES_MAX,
     NEW_DATABASE_MS_MAX,
 };
-use rcgen::{KeyPair, PublicKeyData as _};
+use rcgen::PublicKeyData as _;
 use tokio::time::timeout;
 
 use super::service::{SEE_DATABASE, SEE_LOG};
@@ -243,7 +243,7 @@ impl FirstJoins {
 /// Returns a new certificate of this core, which is never stored.
 fn new_identity(cluster: &Cluster) -> Result<Identity> {
     let signer = Signer::read(cluster)?.context(HOW_TO_DELEGATE)?;
-    let key = KeyPair::generate()?;
+    let key = new_certificate_key()?;
     let certificate = signer.sign(&cluster.node, &[NodeRole::Core], key.der_bytes())?;
     Ok(check_renewed(cluster, &(certificate + &key.serialize_pem()))?.0)
 }

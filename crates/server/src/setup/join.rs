@@ -11,7 +11,7 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use iris_link_tls::{JoinConnection, JoinError};
-use iris_server_files::read_private_pem;
+use iris_server_files::{new_certificate_key, read_private_pem};
 use rcgen::{KeyPair, PublicKeyData as _};
 
 use super::files::{self, GROUP, is_own_address, write_public, write_secret};
@@ -64,7 +64,7 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
     let new_directory = file.parent().filter(|directory| !directory.exists());
     let _lock = files::lock_directory(file)?;
     let has_new_key = !key_file.exists();
-    write_secret(&key_file, KeyPair::generate()?.serialize_pem().as_bytes(), GROUP)?;
+    write_secret(&key_file, new_certificate_key()?.serialize_pem().as_bytes(), GROUP)?;
     let admission = match runtime.block_on(ask(connection, token, machine, &key_file, own)) {
         Err(error) if error.is::<Refused>() => {
             if has_new_key {

@@ -8,11 +8,10 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use iris_server_files::{hexadecimal, random, read_private, write_private};
+use iris_server_files::{hexadecimal, new_certificate_key, random, read_private, write_private};
 use iris_server_limits::{DATABASE_CERTIFICATE_DAYS, KEPT_LOG_GIB_MAX, KEPT_LOG_GIB_MIN};
 use rcgen::{
-    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
-    KeyUsagePurpose,
+    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyUsagePurpose,
 };
 
 use super::files::{give_to_group, write_secret};
@@ -85,8 +84,8 @@ pub(super) fn new_secrets(machines: &[IpAddr]) -> Result<DatabaseSecrets> {
     server.extended_key_usages =
         vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
     server.use_authority_key_identifier_extension = true;
-    let authority_key = KeyPair::generate()?;
-    let key = KeyPair::generate()?;
+    let authority_key = new_certificate_key()?;
+    let key = new_certificate_key()?;
     let password = || anyhow::Ok(hexadecimal(&*random::<24>()?).as_str().to_owned());
     Ok(DatabaseSecrets {
         machines: machines.to_vec(),

@@ -15,7 +15,9 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
-use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, wall, write_new, write_private};
+use iris_server_files::{
+    hexadecimal, new_certificate_key, random, read_pem, read_private_pem, wall, write_new, write_private,
+};
 use iris_server_limits::AUTHORITY_DAYS;
 use iris_types::Timestamp;
 use rcgen::{
@@ -90,7 +92,7 @@ pub fn init(directory: &Path) -> Result<NewAuthority> {
 /// Returns the certificate and the key of a new authority in PEM form, and the time at which it ends.
 pub(crate) fn new_authority() -> Result<(String, Zeroizing<String>, Timestamp)> {
     let mut params = authority_params(&hexadecimal(&*random::<8>()?))?;
-    let key = KeyPair::generate()?;
+    let key = new_certificate_key()?;
     let ends_at = set_validity(&mut params, AUTHORITY_DAYS);
     Ok((params.self_signed(&key)?.pem(), Zeroizing::new(key.serialize_pem()), ends_at))
 }
@@ -166,7 +168,7 @@ impl Authority {
         let key = match key {
             Some(key) => key,
             None => {
-                let (key, key_file) = (KeyPair::generate()?, file.with_extension("key"));
+                let (key, key_file) = (new_certificate_key()?, file.with_extension("key"));
                 write_private(&key_file, key.serialize_pem().as_bytes())?;
                 report(NodeFile::Key { file: &key_file, node });
                 key

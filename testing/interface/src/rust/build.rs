@@ -154,7 +154,6 @@ impl Build {
         for feature in library.features.iter().filter(|feature| *feature != INTERNAL_FEATURE) {
             command.arg(format!("--cfg=feature=\"{feature}\""));
         }
-        let mut directories = BTreeSet::new();
         for dependency in self.dependencies(library) {
             // An optional dependency may not have been built.
             let Some(file) = self.artifact_of(&dependency.pkg).and_then(|built| built.filenames.last())
@@ -162,8 +161,10 @@ impl Build {
                 continue;
             };
             command.arg(format!("--extern={}={}", dependency.name, file.display()));
-            directories.extend(file.parent());
         }
+        // The dependencies of these libraries have directories of their own.
+        let files = self.libraries().flat_map(|built| &built.filenames);
+        let directories: BTreeSet<_> = files.filter_map(|file| file.parent()).collect();
         command.args(directories.iter().map(|directory| format!("-Ldependency={}", directory.display())));
         let advice = "the version of `rustdoc-types` has to fit the toolchain";
         let documented: Crate = serde_json::from_str(&process::output(&mut command)?).context(advice)?;

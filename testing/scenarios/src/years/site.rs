@@ -132,9 +132,9 @@ fn write_certificates(directory: &Path) -> Result<()> {
     let mut authority = CertificateParams::default();
     authority.distinguished_name.push(DnType::CommonName, "authority of the test");
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-    let authority_key = KeyPair::generate()?;
+    let authority_key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
     let root = authority.self_signed(&authority_key)?.pem();
-    let key = KeyPair::generate()?;
+    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
     let issuer = Issuer::new(authority, authority_key);
     let certificate = CertificateParams::new(["localhost".to_owned()])?.signed_by(&key, &issuer)?;
     fs::write(directory.join("server.pem"), certificate.pem() + &root)?;

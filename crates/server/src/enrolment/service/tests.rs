@@ -1,8 +1,8 @@
 //! Checks the table in the documentation of [`crate::enrolment`]: nobody gets more than it says.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use iris_server_files::write_private;
-use rcgen::{KeyPair, PublicKeyData as _};
+use iris_server_files::{new_certificate_key, write_private};
+use rcgen::PublicKeyData as _;
 use tempfile::TempDir;
 use x509_parser::pem::parse_x509_pem;
 
@@ -41,7 +41,7 @@ fn delegate(core: &JoinService, authority: &TempDir) -> Result<std::path::PathBu
 }
 
 fn key() -> Vec<u8> {
-    KeyPair::generate().unwrap().der_bytes().to_vec()
+    new_certificate_key().unwrap().der_bytes().to_vec()
 }
 
 fn node(name: &str, role: NodeRole) -> NodeNames {

@@ -9,9 +9,9 @@ use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, Key, NewOrder, Order,
     OrderStatus, RetryPolicy,
 };
-use iris_server_files::{read_private_pem, write_private};
+use iris_server_files::{new_certificate_key, read_private_pem, write_private};
 use iris_server_limits::ACME_ORDER_MS_MAX;
-use rcgen::{CertificateParams, CustomExtension, KeyPair};
+use rcgen::{CertificateParams, CustomExtension};
 use rustls_pki_types::PrivatePkcs8KeyDer;
 use rustls_pki_types::pem::PemObject as _;
 use zeroize::Zeroizing;
@@ -74,7 +74,7 @@ async fn account(https: &Https, acme: &Acme, directory: &Path) -> Result<Account
     const HOW: &str = "remove the file, and the server makes another one";
     let file = directory.join(ACCOUNT_KEY);
     if !file.exists() {
-        write_private(&file, Zeroizing::new(KeyPair::generate()?.serialize_pem()).as_bytes())?;
+        write_private(&file, Zeroizing::new(new_certificate_key()?.serialize_pem()).as_bytes())?;
     }
     let damaged = || format!("{} is no private key: {HOW}", file.display());
     let der =
@@ -101,7 +101,7 @@ async fn prove_name(
         params
             .custom_extensions
             .push(CustomExtension::new_acme_identifier(challenge.key_authorization().digest().as_ref()));
-        let key = KeyPair::generate()?;
+        let key = new_certificate_key()?;
         show(Challenge { certificate: params.self_signed(&key)?.der().to_vec(), key: key.serialize_der() })
             .await?;
         challenge.set_ready().await?;

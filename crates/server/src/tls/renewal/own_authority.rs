@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, anyhow};
-use iris_server_files::{date, read_pem, read_private_pem, wall};
+use iris_server_files::{date, new_certificate_key, read_pem, read_private_pem, wall};
 use iris_server_limits::{OWN_AUTHORITY_DAYS, OWN_CERTIFICATE_DAYS};
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, DnType, ExtendedKeyUsagePurpose, GeneralSubtree, IsCa,
@@ -30,7 +30,7 @@ const HOW: &str = "put the files of the authority back, or remove both and run `
 
 /// Returns the private key of a new authority, in PEM form.
 pub(crate) fn new_key() -> Result<Zeroizing<String>> {
-    Ok(Zeroizing::new(KeyPair::generate()?.serialize_pem()))
+    Ok(Zeroizing::new(new_certificate_key()?.serialize_pem()))
 }
 
 /// Returns a certificate in PEM form for the authority of the server `name`, whose key is in `key_file`.
@@ -57,7 +57,7 @@ pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
         anyhow::ensure!(wall() < ends_at, "the authority {file} ended on {}\n  {HOW}", date(ends_at));
         params.not_after = params.not_after.min((UNIX_EPOCH + Duration::from_millis(ends_at.0)).into());
     }
-    let key = KeyPair::generate()?;
+    let key = new_certificate_key()?;
     let certificate = params.signed_by(&key, &Issuer::new(authority(name), signing_key))?;
     verify(certificate.der(), trusted, name)
         .map_err(|error| anyhow!("{file} and {key_file} cannot sign for {name}: {error}\n  {HOW}"))?;
@@ -112,12 +112,12 @@ mod tests {
 
     #[test]
     fn stolen_key_of_the_authority_signs_for_no_other_name_and_no_address() {
-        let key = KeyPair::generate().unwrap();
+        let key = new_certificate_key().unwrap();
         let certificate = authority("chat.example.org").self_signed(&key).unwrap().pem();
         let issuer = Issuer::new(authority("chat.example.org"), key);
         let is_trusted = |name: &str| {
             let params = CertificateParams::new([name.to_owned()]).unwrap();
-            let forged = params.signed_by(&KeyPair::generate().unwrap(), &issuer).unwrap();
+            let forged = params.signed_by(&new_certificate_key().unwrap(), &issuer).unwrap();
             verify(forged.der(), CertificateDer::from_pem_slice(certificate.as_bytes()).unwrap(), name)
                 .is_ok()
         };
