@@ -35,7 +35,7 @@ echo 'multi on' >/etc/host.conf; : >/etc/resolv.conf
 """
 CERTIFICATES = f"""
 new="openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
-$new -subj /CN=authority -out database-ca.pem -keyout ca.key
+$new -subj /CN=authority -addext keyUsage=keyCertSign -out database-ca.pem -keyout ca.key
 $new -subj /CN=test -CA database-ca.pem -CAkey ca.key -addext subjectAltName=IP:{GATEWAY},IP:127.0.0.1 \
     -addext basicConstraints=CA:FALSE -out server.pem -keyout server.key
 openssl pkey -in server.key -pubout -out server.pub
