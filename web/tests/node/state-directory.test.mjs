@@ -20,6 +20,8 @@ test('importing the package touches no global, and loads no SQLite', () => {
     const look = () => new Map(Reflect.ownKeys(globalThis).map((key) => [key, Object.getOwnPropertyDescriptor(globalThis, key)]));
     // Node replaces the getter of a global by its value when it is first read.
     void [TextEncoder, TextDecoder];
+    // The first look makes Node load parts of itself, which add globals.
+    look();
     const before = look();
     await import('@iris/sdk');
     const differs = ([key, { value, get }]) => !before.has(key) || !Object.is(before.get(key).value, value) || before.get(key).get !== get;
