@@ -65,6 +65,7 @@ test('the search finds words in any order, narrows to a person and a chat, and f
   assert.deepEqual(await hits(1), ['The invoice for March is paid']);
 
   await choose(ina, 'is late', 'Forward');
+  await ina.waitForSelector('dialog input[type=search]:focus');
   await ina.keyboard.type('wint');
   await ina.getByRole('checkbox', { name: 'Carla Winter' }).check();
   await assertAccessible(ina, 'forwarding to a colleague');
