@@ -241,6 +241,29 @@ test('a tab that has only listened gets the messages of a new tab that takes the
   await Promise.all([mine.close(), theirs.close()]);
 });
 
+test('a frozen leader gets the messages of a new tab that has never heard of it', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  const older = await tab(mine, 'gero', 'web');
+  const writer = await tab(theirs, 'hanna', 'web');
+  // A frozen page neither speaks nor asks for the lock again.
+  await older.evaluate(() => {
+    const resumed = new Promise((resolve) => document.addEventListener('resume', resolve));
+    for (const [owner, name] of [[BroadcastChannel.prototype, 'postMessage'], [LockManager.prototype, 'request']]) {
+      const original = owner[name];
+      owner[name] = function (...given) {
+        return resumed.then(() => original.apply(this, given));
+      };
+    }
+    document.dispatchEvent(new Event('freeze'));
+  });
+  const newer = await tab(mine, 'gero', 'web');
+  await send(writer, 'gero', 'during');
+  await hasTold(newer, 1);
+  await older.evaluate(() => document.dispatchEvent(new Event('resume')));
+  await hasTold(older, 1);
+  await Promise.all([mine.close(), theirs.close()]);
+});
+
 test('a leader that the browser freezes inside a transaction neither answers nor blocks the next tab', LIMIT, async () => {
   const [mine, theirs] = [await profile(), await profile()];
   const older = await tab(mine, 'cleo', 'web');

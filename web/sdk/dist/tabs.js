@@ -193,6 +193,8 @@ export class Tab {
      */
     #recover({ code }) {
         const mend = async () => {
+            // Each start of a frozen page would fail.
+            await new Promise(whenAwake);
             const canGoOn = code === 'replaced' ? this.#lock !== undefined : await this.#options.database.reopen?.();
             if (canGoOn)
                 this.#resign();
@@ -223,7 +225,8 @@ export class Tab {
         return reason ? IrisError.from(reason) : new IrisError('closed', 'the client has stopped');
     }
     #announce() {
-        if (this.#leader !== this.#id || this.#options.isBackground)
+        // A tab that began to follow while this one passes no events on would miss them. It asks who leads, and so ends that.
+        if (this.#leader !== this.#id || this.#options.isBackground || this.#isAlone)
             return;
         const host = this.#host;
         this.#say(host ? { kind: 'leader', leader: this.#id, state: host.state, offset: host.offset, load: this.#load } : { kind: 'starting' });
@@ -312,6 +315,8 @@ export class Tab {
     }
     /** Delivers the messages in the database that this tab has not received. */
     async #catchUp(upTo) {
+        // A page that has just woken is still opening its database again.
+        await this.#options.database.reopen?.();
         let after = this.#told.offset ?? upTo;
         const base = await this.#options.database.restoredAt().catch(() => 0);
         if (after < base && base <= upTo) {
