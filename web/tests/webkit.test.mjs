@@ -45,6 +45,8 @@ test('in WebKit, a person signs in, sends texts and photos, looks at them, searc
   await readsHistory(anna);
   await anna.picture('a chat');
   await anna.click('.album .picture');
+  // WebDriver can click before the first frame, in which the viewer measures its room.
+  await anna.wait(() => document.querySelector('.viewer img')?.width > innerWidth / 2);
   await anna.click('.viewer [aria-label="Zoom in"]');
   await anna.wait(() => document.querySelector('.viewer img')?.width > innerWidth);
   await anna.picture('the viewer');
