@@ -231,7 +231,11 @@ fn libraries(program: &Path, directory: &Path) -> Result<String> {
     let source = directory.join("debian");
     fs::create_dir(&source)?;
     fs::write(source.join("control"), "")?;
-    let line = output(Command::new("dpkg-shlibdeps").arg("-O").arg(program).current_dir(directory))?;
+    // Debian's libraries come first, because a compiler from elsewhere brings its own, which are in no package.
+    let architecture = output(Command::new("dpkg-architecture").arg("-qDEB_HOST_MULTIARCH"))?;
+    let mut command = Command::new("dpkg-shlibdeps");
+    command.args(["-O", &format!("-l/lib/{architecture}")]).arg(program).current_dir(directory);
+    let line = output(&mut command)?;
     fs::remove_dir_all(source)?;
     Ok(line.strip_prefix("shlibs:Depends=").context("dpkg-shlibdeps names no library")?.to_owned())
 }
