@@ -181,10 +181,8 @@ fn forge(cluster: &Cluster, authority: &str, names: &NodeNames, ends_at: SystemT
     issuer.distinguished_name.push(DnType::CommonName, format!("Iris cluster {}", names_of(cluster).cluster));
     let key =
         KeyPair::from_pem(&std::fs::read_to_string(cluster.directory.join(authority)).unwrap()).unwrap();
-    let (mut params, own) = (
-        CertificateParams::new(names.dns_names()).unwrap(),
-        KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap(),
-    );
+    let mut params = CertificateParams::new(names.dns_names()).unwrap();
+    let own = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
     params.not_after = ends_at.into();
     let certificate = params.signed_by(&own, &Issuer::new(issuer, key)).unwrap();
     (certificate.der().clone(), own.serialize_der().try_into().unwrap())

@@ -30,17 +30,15 @@ fn next<T>(receiver: &Receiver<T>) -> T {
 
 /// Returns a node that may have both roles.
 fn node() -> Node {
-    let (mut authority, key) =
-        (CertificateParams::default(), KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap());
+    let mut authority = CertificateParams::default();
+    let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     authority.distinguished_name.push(DnType::CommonName, "authority");
     let trusted = authority.self_signed(&key).unwrap().pem();
     let names =
         NodeNames { cluster: "test".into(), node: "one".into(), roles: vec![NodeRole::Edge, NodeRole::Core] };
-    let (params, own) = (
-        CertificateParams::new(names.dns_names()).unwrap(),
-        KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap(),
-    );
+    let params = CertificateParams::new(names.dns_names()).unwrap();
+    let own = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
     let certificate = params.signed_by(&own, &Issuer::new(authority, key)).unwrap().pem();
     let identity =
         Identity::from_pem(trusted.as_bytes(), certificate.as_bytes(), own.serialize_pem().as_bytes());

@@ -225,7 +225,7 @@ export class Tab {
         return reason ? IrisError.from(reason) : new IrisError('closed', 'the client has stopped');
     }
     #announce() {
-        // A tab that began to follow while this one passes no events on would miss them. It asks who leads, and so ends that.
+        // A lone leader broadcasts no events, so nobody may follow it yet. Another tab first sends `join`, and then gets its answer.
         if (this.#leader !== this.#id || this.#options.isBackground || this.#isAlone)
             return;
         const host = this.#host;

@@ -64,9 +64,7 @@ impl Provider {
         };
         let certificate = CertificateDer::from_pem_file(secrets.file("server.pem")).unwrap();
         let key = PrivateKeyDer::from_pem_file(secrets.file("server.key")).unwrap();
-        let builder =
-            ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-        let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+        let builder = crate::support::tls::server().with_no_client_auth();
         let tls = Arc::new(builder.with_single_cert(vec![certificate], key).unwrap());
         let serving = provider.clone();
         std::thread::spawn(move || {

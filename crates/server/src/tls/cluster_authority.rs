@@ -77,7 +77,8 @@ pub fn renew(directory: &Path, node: Option<&str>, days: u16, report: &dyn Fn(No
 /// Makes the authority of a new cluster in `directory`.
 pub fn init(directory: &Path) -> Result<NewAuthority> {
     let directory = std::path::absolute(directory)?;
-    let (certificate, key_file) = (directory.join("ca.pem"), directory.join("ca.key"));
+    let certificate = directory.join("ca.pem");
+    let key_file = directory.join("ca.key");
     if let Some(file) = [&certificate, &key_file].into_iter().find(|file| file.exists()) {
         bail!("{} exists: its nodes would not trust a new authority\n  give another --dir", file.display());
     }
@@ -109,7 +110,8 @@ impl Authority {
     fn read(directory: &Path) -> Result<Self> {
         const HOW: &str = "make an authority with `iris admin certs init`, or give its --dir";
         let directory = std::path::absolute(directory)?;
-        let (key, file) = (read_key(&directory.join("ca.key"), HOW)?, directory.join("ca.pem"));
+        let key = read_key(&directory.join("ca.key"), HOW)?;
+        let file = directory.join("ca.pem");
         let pem = read_certificate(&file, HOW)?;
         let cluster = cluster_of(&pem)
             .with_context(|| format!("{} is not the authority of a cluster\n  {HOW}", file.display()))?;
@@ -168,7 +170,8 @@ impl Authority {
         let key = match key {
             Some(key) => key,
             None => {
-                let (key, key_file) = (new_certificate_key()?, file.with_extension("key"));
+                let key = new_certificate_key()?;
+                let key_file = file.with_extension("key");
                 write_private(&key_file, key.serialize_pem().as_bytes())?;
                 report(NodeFile::Key { file: &key_file, node });
                 key

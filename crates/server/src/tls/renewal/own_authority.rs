@@ -43,7 +43,8 @@ pub(crate) fn certificate(key_file: &Path, name: &str) -> Result<String> {
 /// # Errors
 /// The files of the authority cannot be read, or a device that trusts it would refuse the certificate.
 pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
-    let (file, key_file) = (files.certificate_file.display(), files.key_file.display());
+    let file = files.certificate_file.display();
+    let key_file = files.key_file.display();
     let trusted = read_pem(&files.certificate_file)
         .and_then(|text| Ok(CertificateDer::from_pem_slice(text.as_bytes())?))
         .map_err(|error| anyhow!("cannot read the authority {file}: {error}\n  {HOW}"))?;
