@@ -434,6 +434,24 @@ test('a mention gets through a mute, until the user switches that off', { timeou
   assert.match(await page.title(), /^\(1\)/, 'the title counts only the other chat');
 });
 
+test('an open page shows no notification during a pause, not even of a mention, and none afterwards', { timeout: 300_000 }, async (t) => {
+  const { page, worker, writer, send } = await subscribed(t, 'lena', 'milo');
+  const pause = async (seconds) => {
+    await page.click('[aria-label="Settings"]');
+    await page.getByLabel('Pause notifications').selectOption(seconds);
+    await page.locator('.quiet-banner').waitFor({ state: seconds === '0' ? 'detached' : 'attached' });
+    await page.click('.panel [aria-label="Close"]');
+  };
+  await page.keyboard.press('Escape');
+  await page.waitForSelector('.composer', { state: 'detached' });
+  await pause('3600');
+  await send('@lena now');
+  await page.waitForSelector('.chat-row:has-text("now") .badge-mention');
+  await pause('0');
+  await showing(page, () => writer.send({ to: 'lena', text: 'later' }));
+  await waitForShown(worker, ['milo: later']);
+});
+
 test('an iPhone is told to add the page to its Home Screen', LIMIT, async () => {
   const iphone = await others.profile({ viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true });
   await iphone.addInitScript(() => {

@@ -36,6 +36,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("viewer.browser.test.mjs", "photos form an album"),
     ("phone.browser.test.mjs", "a draft keeps its quote"),
     ("alerts.browser.test.mjs", "on a phone"),
+    ("catching-up.browser.test.mjs", "on a phone"),
     ("habits.browser.test.mjs", "a chat follows the keyboard"),
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),

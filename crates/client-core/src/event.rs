@@ -7,8 +7,8 @@ use iris_types::files::{FileRefusal, FileTicket};
 use iris_types::hook::{Hook, HookRefusal, HookSecret};
 use iris_types::{
     ConversationId, ConversationState, ConversationSummary, DeviceSummary, ErrorCode, GroupReceipt,
-    GroupSummary, HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, Receipt,
-    ReceiptPage, Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
+    GroupSummary, HistoryEntry, InboxItem, InboxMessage, MessageId, Monotonic, Offset, Presence, QuietHours,
+    Receipt, ReceiptPage, Refusal, RosterItem, Seq, Settings, Target, Timestamp, Typing, UserId,
 };
 
 use crate::{
@@ -98,6 +98,8 @@ pub enum ClientEvent {
     Receipts { query: QueryNumber, target: Target, seq: Seq, receipts: ReceiptPage },
     /// Answer to a query for the user's privacy settings.
     Settings { query: QueryNumber, settings: Settings },
+    /// Answer to a query or a change of the user's quiet hours. `at` is the server's time.
+    QuietHours { query: QueryNumber, hours: Box<QuietHours>, at: Timestamp },
     /// Answer to a query for the presence of users, in the requested order.
     Presences { query: QueryNumber, items: Vec<Presence> },
     /// The presence of a watched user has changed. Under load, changes can be left out, but never the latest one.
@@ -185,6 +187,7 @@ impl ClientEvent {
             | Self::Roster { query, .. }
             | Self::Receipts { query, .. }
             | Self::Settings { query, .. }
+            | Self::QuietHours { query, .. }
             | Self::Presences { query, .. }
             | Self::FileTicket { query, .. }
             | Self::Hooks { query, .. }

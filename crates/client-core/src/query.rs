@@ -149,6 +149,7 @@ const fn is_plain(answer: AnswerKind) -> bool {
         | AnswerKind::Done
         | AnswerKind::Group
         | AnswerKind::Settings
+        | AnswerKind::QuietHours
         | AnswerKind::Presence => true,
         AnswerKind::None
         | AnswerKind::Keys(_)

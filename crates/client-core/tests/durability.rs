@@ -66,6 +66,7 @@ fn own_entry(offset: u64, id: MessageId) -> ServerFrame {
         seq,
         sent_at: START,
         expires_at: None,
+        mentions_all: false,
         body_hash: None,
     }))
 }

@@ -395,6 +395,7 @@ fn plain_request_gets_one_answer_and_others_are_refused() {
         AnswerKind::Done,
         AnswerKind::Group,
         AnswerKind::Settings,
+        AnswerKind::QuietHours,
         AnswerKind::Presence,
     ];
     for request in Request::samples() {

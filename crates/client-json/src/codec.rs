@@ -77,7 +77,10 @@ impl EventCodec {
     #[must_use]
     pub fn events(&self, event: &ClientEvent) -> Vec<Event> {
         let event = match event {
-            ClientEvent::Refused(refusal) if event.is_old_server() => Event::Error((*refusal).into()),
+            ClientEvent::Refused(refusal) if event.is_old_server() => Event::Error(crate::ErrorEvent {
+                reason: Some(iris_client_core::OLD_SERVER.to_owned()),
+                ..(*refusal).into()
+            }),
             ClientEvent::Stored { .. }
             | ClientEvent::Refused(_)
             | ClientEvent::Reach { .. }
@@ -106,6 +109,7 @@ impl EventCodec {
             ClientEvent::State { state, .. } => Event::Conversation(state.into()),
             ClientEvent::SettingsChanged { settings, at, .. } => settings_event(*settings, Some(*at)),
             ClientEvent::Settings { settings, .. } => settings_event(*settings, None),
+            ClientEvent::QuietHours { hours, at, .. } => Event::QuietHours(crate::QuietHours::of(hours, *at)),
             ClientEvent::Gap { first, last } => Event::Gap { first: first.0, last: last.0 },
             ClientEvent::ServerRestored { .. } => Event::Restored {},
             ClientEvent::Presence(presence) => Event::Presence(presence.into()),

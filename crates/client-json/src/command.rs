@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 62] = [
+pub const NAMES: [&str; 64] = [
     "send",
     "history",
     "conversations",
@@ -35,6 +35,7 @@ pub const NAMES: [&str; 62] = [
     "blocked",
     "presence",
     "settings",
+    "quiet_hours",
     "devices",
     "device_rename",
     "device_revoke",
@@ -64,6 +65,7 @@ pub const NAMES: [&str; 62] = [
     "timer",
     "timeline",
     "search",
+    "mentions",
     "chats",
     "fetch_history",
     "webhooks",
@@ -122,6 +124,11 @@ pub enum Command {
     Search {
         place: Option<Place>,
         text: String,
+        limit: usize,
+    },
+    /// Looks for unread mentions in one conversation, or without `place` in all.
+    Mentions {
+        place: Option<Place>,
         limit: usize,
     },
     /// Lists the conversations as the device has stored them.

@@ -70,6 +70,10 @@ pub fn dispatch(
             let with = place.map(|place| target_of(place, core)).transpose()?;
             core.ask_timeline(TimelineQuery::Search { text, with, limit })?.into()
         }
+        Command::Mentions { place, limit } => {
+            let with = place.map(|place| target_of(place, core)).transpose()?;
+            core.ask_timeline(TimelineQuery::Mentions { with, limit })?.into()
+        }
         Command::Chats => core.ask_timeline(TimelineQuery::Chats)?.into(),
         Command::FetchHistory(place) => {
             let with = target_of(place, core)?;

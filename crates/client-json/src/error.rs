@@ -1,6 +1,6 @@
 //! Converts refusals and errors into `error` events.
 
-use iris_client_core::{ContentError, EncryptionFailure, Failure, OLD_SERVER, QueryError, SendError};
+use iris_client_core::{ContentError, EncryptionFailure, Failure, QueryError, SendError};
 use iris_types::files::FileRefusal;
 use iris_types::hook::HookRefusal;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
@@ -16,8 +16,9 @@ impl From<Refusal> for ErrorEvent {
             retryable: refusal.code.is_retryable(),
             retry_after_ms: refusal.retry_after_ms,
             reason: match refusal.code {
-                // The requests about keys are the only ones that a released server may not know.
-                ErrorCode::UnknownOpcode => Some(OLD_SERVER.to_owned()),
+                ErrorCode::UnknownOpcode => {
+                    Some("the server is too old for that, or its upgrade is not finished".to_owned())
+                }
                 _ => refusal.reason().map(str::to_owned),
             },
             id: None,

@@ -273,6 +273,8 @@ pub enum Event {
     #[serde(skip_deserializing)]
     WebhookRemoved(WebhookChange),
     #[serde(skip_deserializing)]
+    QuietHours(crate::QuietHours),
+    #[serde(skip_deserializing)]
     Webhooks {
         group: String,
         items: Vec<Webhook>,

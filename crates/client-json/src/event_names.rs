@@ -80,6 +80,7 @@ names! {
     Notice "notice",
     WebhookAdded "webhook_added",
     WebhookRemoved "webhook_removed",
+    QuietHours "quiet_hours",
     Webhooks "webhooks",
 }
 

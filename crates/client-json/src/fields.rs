@@ -4,7 +4,9 @@ use std::num::NonZeroU64;
 
 use iris_client_core::{ConversationsQuery, HistoryQuery, MessageNumber, NewGroup, Query, RosterQuery};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
-use iris_types::{Audience, DeviceLabel, Flags, GroupChange, MessageId, Role, Seq, SettingsChange, UserId};
+use iris_types::{
+    Audience, DeviceLabel, Flags, GroupChange, MessageId, Role, Seq, SettingsChange, Timestamp, UserId,
+};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -72,9 +74,12 @@ pub(crate) struct Flag {
     with: Option<String>,
     group: Option<String>,
     mute: Option<bool>,
+    /// Mutes until this time of the server.
+    mute_until: Option<u64>,
     mute_mentions: Option<bool>,
     pin: Option<bool>,
     archive: Option<bool>,
+    mark_unread: Option<bool>,
 }
 
 #[derive(Deserialize)]
@@ -251,6 +256,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         }
         "presence" => read::<Presence>(fields)?.command(),
         "settings" => read::<Settings>(fields)?.command(),
+        "quiet_hours" => read::<crate::quiet_hours::Change>(fields)?.command(),
         "devices" => read(fields).map(|Nothing {}| ask(Request::ListDevices)),
         "device_rename" => {
             let Rename { device: name_of, name } = read(fields)?;
@@ -371,6 +377,7 @@ impl Flag {
             (self.pin, Flags::PINNED),
             (self.archive, Flags::ARCHIVED),
             (self.mute_mentions, Flags::MENTIONS_MUTED),
+            (self.mark_unread, Flags::MARKED_UNREAD),
         ];
         let (mut mask, mut values) = (Flags::default(), Flags::default());
         for (value, flag) in given {
@@ -379,9 +386,16 @@ impl Flag {
                 values = values.changed(flag, if on { flag } else { Flags::default() });
             }
         }
+        if let Some(end) = self.mute_until {
+            if self.mute == Some(false) {
+                return Err(bad("mute_until", "it mutes, so mute cannot be false"));
+            }
+            mask = mask.changed(Flags::MUTED, Flags::MUTED);
+            values = values.muted_until(Timestamp(end));
+        }
         if mask == Flags::default() {
             return Err(BadCommand::Fields(
-                "at least one of mute, mute_mentions, pin and archive".to_owned(),
+                "at least one of mute, mute_until, mute_mentions, pin, archive and mark_unread".to_owned(),
             ));
         }
         let place = place(self.conversation, self.with, self.group)?;

@@ -21,6 +21,7 @@ mod file;
 mod hooks;
 mod losses;
 pub mod machine;
+mod quiet_hours;
 mod stored;
 mod timeline;
 mod values;
@@ -39,6 +40,7 @@ pub use event::{
 };
 pub use file::FileFields;
 pub use losses::{BroughtBack, LossEnded, Losses, Lost, Repeated};
+pub use quiet_hours::{QuietHours, QuietSpan, ZoneOffset};
 pub use stored::{
     InvalidRow, UnsentRow, With, known_target, settled_send, stored_message, undelivered_entry,
 };

@@ -9,7 +9,8 @@ use iris_client_core::{
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{
     Audience, Body, BodyKind, ConversationId, DeviceId, DeviceLabel, Durability, Flags, GroupChange,
-    GroupDescription, GroupTitle, MessageId, Policy, Role, Seq, SettingsChange, Target, UserId,
+    GroupDescription, GroupTitle, MessageId, Policy, QuietChange, QuietSchedule, QuietSpan, Role, Seq,
+    SettingsChange, Target, Timestamp, UserId, ZoneOffset,
 };
 use serde_json::{Value, json};
 
@@ -192,14 +193,40 @@ fn every_command_is_read() {
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];
-    let cases =
-        Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)).chain(timeline_cases()));
+    let cases = Vec::from_iter(
+        cases.into_iter().chain(encryption_cases(group, device)).chain(timeline_cases()).chain(quiet_cases()),
+    );
     for (value, expected) in &cases {
         assert_eq!(command(value), *expected, "{value}");
     }
     for name in NAMES {
         assert!(cases.iter().any(|(value, _)| value.get(name).is_some()), "{name} is not tried");
     }
+}
+
+fn quiet_cases() -> Vec<(Value, Command)> {
+    let change = |change| Command::Ask(Query::Request(Request::ChangeQuietHours(Box::new(change))));
+    let flag = |mask, values| Command::About(Place::Target(user("bob").into()), About::Flag { mask, values });
+    let offsets = vec![ZoneOffset::new(Timestamp(1), -300)];
+    let schedule = QuietSchedule::new(vec![QuietSpan::new(4, 22 * 60, 7 * 60 + 30)], "America/Lima", offsets);
+    vec![
+        (json!({"quiet_hours": {}}), Command::Ask(Query::Request(Request::ReadQuietHours))),
+        (json!({"quiet_hours": {"paused_until": 0}}), change(QuietChange::pause(Timestamp(0)))),
+        (json!({"quiet_hours": {"spans": []}}), change(QuietChange::schedule(QuietSchedule::default()))),
+        (
+            json!({"quiet_hours": {"spans": [{"day": "friday", "from": "22:00", "until": "7:30"}],
+                "zone": "America/Lima", "offsets": [{"since": 1, "minutes": -300}]}}),
+            change(QuietChange::schedule(schedule.unwrap())),
+        ),
+        (
+            json!({"flag": {"with": "bob", "mute_until": 5_000}}),
+            flag(Flags::MUTED, Flags::MUTED.muted_until(Timestamp(5_000))),
+        ),
+        (
+            json!({"flag": {"with": "bob", "mark_unread": false}}),
+            flag(Flags::MARKED_UNREAD, Flags::default()),
+        ),
+    ]
 }
 
 fn encryption_cases(group: ConversationId, device: DeviceId) -> Vec<(Value, Command)> {
@@ -287,6 +314,10 @@ fn timeline_cases() -> Vec<(Value, Command)> {
             json!({"search": {"text": "tea", "limit": 5}}),
             Command::Search { place: None, text: "tea".to_owned(), limit: 5 },
         ),
+        (
+            json!({"mentions": {"with": "bob", "limit": 5}}),
+            Command::Mentions { place: Some(place.clone()), limit: 5 },
+        ),
         (json!({"chats": {}}), Command::Chats),
         (json!({"fetch_history": {"with": "bob"}}), Command::FetchHistory(place.clone())),
         (
@@ -350,6 +381,12 @@ fn a_reference_survives_a_bad_command() {
         json!({"read": {"with": "bob", "group": hex, "seq": 1}}),
         json!({"read": {"conversation": hex, "seq": -1}}),
         json!({"flag": {"conversation": hex}}),
+        json!({"flag": {"conversation": hex, "mute": false, "mute_until": 5}}),
+        json!({"quiet_hours": {"zone": "UTC"}}),
+        json!({"quiet_hours": {"spans": [{"day": "monday", "from": "22:00", "until": "07:00"}]}}),
+        json!({"quiet_hours": {"spans": [{"day": "Mon", "from": "22:00", "until": "07:00"}],
+            "offsets": [{"since": 0, "minutes": 0}]}}),
+        json!({"mentions": {"text": "x"}}),
         json!({"group_create": {"name": ""}}),
         json!({"group_create": {"name": "Tea", "members": ["b b"]}}),
         json!({"group_create": {"name": "Tea", "policy": ["anarchy"]}}),

@@ -203,20 +203,26 @@ impl From<Flags> for FlagFields {
             archived: flags.has(Flags::ARCHIVED),
             blocked: flags.has(Flags::BLOCKED),
             mentions_muted: flags.has(Flags::MENTIONS_MUTED),
+            muted_until: flags.mute_end().map(|end| end.0),
+            marked_unread: flags.has(Flags::MARKED_UNREAD),
         }
     }
 }
 
 impl From<FlagFields> for Flags {
-    fn from(FlagFields { muted, pinned, archived, blocked, mentions_muted }: FlagFields) -> Self {
+    fn from(fields: FlagFields) -> Self {
+        let FlagFields { muted, pinned, archived, blocked, mentions_muted, muted_until, marked_unread } =
+            fields;
         let all = [
             (muted, Self::MUTED),
             (pinned, Self::PINNED),
             (archived, Self::ARCHIVED),
             (blocked, Self::BLOCKED),
             (mentions_muted, Self::MENTIONS_MUTED),
+            (marked_unread, Self::MARKED_UNREAD),
         ];
         let set = all.into_iter().filter(|(is_set, _)| *is_set);
-        set.fold(Self::default(), |flags, (_, flag)| flags.changed(flag, flag))
+        let flags = set.fold(Self::default(), |flags, (_, flag)| flags.changed(flag, flag));
+        muted_until.map_or(flags, |end| flags.muted_until(iris_types::Timestamp(end)))
     }
 }

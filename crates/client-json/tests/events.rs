@@ -21,7 +21,8 @@ use iris_types::hook::{Hook, HookChange, HookSecret, PostFault, RefusedPost};
 use iris_types::structure::{Span, Structure, Style};
 use iris_types::{
     Attributes, BodyKind, ConversationTitle, DeviceId, GroupTitle, HistoryEntry, HookName, InboxItem,
-    InboxMessage, Offset, Preview, Target, Timestamp,
+    InboxMessage, Offset, Preview, QuietChange, QuietHours, QuietSchedule, QuietSpan, Target, Timestamp,
+    ZoneOffset,
 };
 use serde_json::Value;
 
@@ -156,6 +157,22 @@ fn change_of_webhooks_is_no_message_and_is_stored_as_a_hidden_one() {
     }
 }
 
+fn quiet_hours() -> ClientEvent {
+    let offsets = vec![ZoneOffset::new(Timestamp(1), -300)];
+    let schedule = QuietSchedule::new(vec![QuietSpan::new(4, 22 * 60, 7 * 60)], "America/Lima", offsets);
+    let hours = QuietHours::default().changed(QuietChange::schedule(schedule.unwrap()));
+    ClientEvent::QuietHours { query: QUERY, hours: Box::new(hours), at: Timestamp(2) }
+}
+
+#[test]
+fn quiet_hours_have_names_of_days_and_times_of_day() {
+    let expected = serde_json::json!([{"quiet_hours": {
+        "spans": [{"day": "friday", "from": "22:00", "until": "07:00"}], "zone": "America/Lima",
+        "offsets": [{"since": 1, "minutes": -300}], "paused_until": 0, "at": 2,
+    }}]);
+    assert_eq!(serde_json::to_value(codec().events(&quiet_hours())).unwrap(), expected);
+}
+
 /// Returns a codec that has got the events which add `first_keys` to the samples.
 fn codec_with_first_keys() -> EventCodec {
     let mut codec = codec();
@@ -201,6 +218,7 @@ fn every_event_has_the_documented_fields() {
     }
     events.extend(events_about_losses());
     events.extend(events_about_hooks());
+    events.extend(codec().events(&quiet_hours()));
     events.extend(
         timeline::changes_and_answers().iter().flat_map(|event| codec().with_changes(true).events(event)),
     );
@@ -260,7 +278,15 @@ fn every_command_is_documented_and_no_other() {
 fn stored_entries_and_outcomes_are_read_back() {
     let codec = codec();
     let read = |event: &Event| serde_json::from_str::<Event>(&serde_json::to_string(event).unwrap()).unwrap();
-    for item in items().into_iter().chain(encryption::messages().into_iter().map(InboxItem::Message)) {
+    let later_flags = timeline::client_events().into_iter().filter_map(|event| match event {
+        ClientEvent::State { state, .. } => Some(InboxItem::State(state)),
+        _ => None,
+    });
+    for item in items()
+        .into_iter()
+        .chain(later_flags)
+        .chain(encryption::messages().into_iter().map(InboxItem::Message))
+    {
         let offset = Offset(5);
         let entry = undelivered_entry(offset, read(&codec.item(&item))).unwrap();
         assert_eq!(entry, UndeliveredEntry::Item { offset, item });

@@ -19,6 +19,9 @@ pub enum TimelineQuery {
     /// all. Words in quotation marks are a phrase. `from:bob` names the author, and `in:sales` or `"in:sales team"` a part of
     /// the chat's name. It is answered by [`TimelineNotice::Found`], with `limit` hits at most.
     Search { text: String, with: Option<Target>, limit: usize },
+    /// Looks for the unread messages that mention the user or all members, in one conversation or in all. Those of blocked users
+    /// are left out. It is answered like [`Self::Search`].
+    Mentions { with: Option<Target>, limit: usize },
     /// Requests the conversations that the device knows. Ends with [`TimelineNotice::Chats`].
     Chats,
     /// Fetches the next page of history that the device lacks. Ends with the event `Done`, after a
@@ -192,6 +195,7 @@ impl fmt::Debug for TimelineQuery {
         f.write_str(match self {
             Self::Page { .. } => "Page",
             Self::Search { .. } => "Search",
+            Self::Mentions { .. } => "Mentions",
             Self::Chats => "Chats",
             Self::Fetch { .. } => "Fetch",
         })

@@ -75,6 +75,11 @@ impl Timeline {
         self.intake.add(Arrival::OwnEntry(name, (seq, expires_at)), outputs);
     }
 
+    /// Records that the server has let a message of this device mention all members.
+    pub fn own_mention_of_all_arrived(&mut self, name: MessageName, seq: Seq, outputs: &mut Outputs) {
+        self.intake.add(Arrival::OwnMentionOfAll(name, seq), outputs);
+    }
+
     /// Takes lines of the server's list, if they differ from the stored ones.
     pub fn list_arrived(&mut self, items: &[ConversationSummary], outputs: &mut Outputs) {
         for item in items {

@@ -76,7 +76,6 @@ values! {
     MessageId: |v, w| w.bytes(&v.to_bytes()), |r| MessageId::from_bytes(*r.array()?).map_err(|_| r.malformed());
     UserId: |v, w| w.name(v.as_bytes()), |r| r.user();
     String: |v, w| w.sized(v.as_bytes()), |r| String::from_utf8(r.sized()?.to_vec()).map_err(|_| r.malformed());
-    Flags: |v, w| w.u8(v.bits()), |r| Flags::from_bits(r.u8()?).ok_or(r.malformed());
     MembershipStatus: |v, w| w.u8(v.number()), |r| MembershipStatus::from_number(r.u8()?).ok_or(r.malformed());
     Target: |v, w| match v {
         Target::User(user) => user.put(w.u8(0)),
@@ -94,6 +93,24 @@ values! {
 
 record!(MessageName { conversation, id, from });
 record!(HistoryEntry { seq, id, from, sent_at, body });
+
+/// Bit beside those of the flags, which says that the end of the mute follows.
+const HAS_MUTE_END: u8 = 128;
+
+impl Field for Flags {
+    fn put(&self, writer: &mut Writer) {
+        match self.mute_end() {
+            Some(end) => writer.u8(self.bits() | HAS_MUTE_END).u64(end.0),
+            None => writer.u8(self.bits()),
+        };
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        let bits = reader.u8()?;
+        let flags = Self::from_bits(bits & !HAS_MUTE_END).ok_or(reader.malformed())?;
+        Ok(if bits & HAS_MUTE_END == 0 { flags } else { flags.muted_until(Field::get(reader)?) })
+    }
+}
 
 impl Field for Body {
     fn put(&self, writer: &mut Writer) {

@@ -48,6 +48,8 @@ pub(super) enum Arrival {
     Message(ArrivedMessage),
     /// The inbox entry of a message of this device, with the end that the server has given to it.
     OwnEntry(MessageName, (Seq, Option<Timestamp>)),
+    /// The server has let this message of this device mention all members.
+    OwnMentionOfAll(MessageName, Seq),
     Listed(Listed),
     State(ConversationState),
     /// The user has read a conversation up to this `seq` on this device.
@@ -99,7 +101,12 @@ impl Arrival {
         match self {
             Self::Message(message) => !message.is_imported,
             Self::OwnEntry(..) | Self::Listed(_) | Self::State(_) => true,
-            Self::Read(..) | Self::Gap | Self::Doubt | Self::Restored | Self::Imported(_) => false,
+            Self::OwnMentionOfAll(..)
+            | Self::Read(..)
+            | Self::Gap
+            | Self::Doubt
+            | Self::Restored
+            | Self::Imported(_) => false,
         }
     }
 }
@@ -119,6 +126,10 @@ impl Field for Arrival {
             Self::Doubt => _ = writer.u8(6),
             Self::Restored => _ = writer.u8(7),
             Self::Imported(last) => last.put(writer.u8(8)),
+            Self::OwnMentionOfAll(name, seq) => {
+                name.put(writer.u8(9));
+                seq.put(writer);
+            }
         }
     }
 
@@ -133,6 +144,7 @@ impl Field for Arrival {
             6 => Self::Doubt,
             7 => Self::Restored,
             8 => Self::Imported(Field::get(reader)?),
+            9 => Self::OwnMentionOfAll(Field::get(reader)?, Field::get(reader)?),
             _ => return Err(reader.malformed()),
         })
     }
@@ -273,6 +285,7 @@ impl Transaction<'_> {
         match arrival {
             Arrival::Message(message) => self.message_arrived(message),
             Arrival::OwnEntry(name, (seq, expires_at)) => self.own_entry_arrived(&name, seq, expires_at),
+            Arrival::OwnMentionOfAll(name, seq) => self.mention_all(&name, seq),
             Arrival::Listed(listed) => {
                 let conversation = listed.state.conversation;
                 let chat = self.open_chat(conversation, &listed.title.target(conversation));
@@ -316,6 +329,17 @@ impl Transaction<'_> {
         }
         if let Some(at) = expires_at {
             self.stamp(name, seq, at);
+        }
+    }
+
+    /// Gives a message of this device the attribute that the server has set.
+    fn mention_all(&mut self, name: &MessageName, seq: Seq) {
+        if let Some(stored) = self.message(keys::ITEM, name, seq) {
+            let mut message = stored.clone();
+            let mut attributes = stored.entry.body.attributes().clone();
+            attributes.mentions_all = true;
+            message.entry.body = message.entry.body.with_attributes(attributes);
+            self.put_item(name, &message, Some(&stored));
         }
     }
 

@@ -73,6 +73,8 @@ pub struct MessageItem {
     pub pieces: Vec<Piece>,
     /// The users whom the pieces mention, each once.
     pub mentions: Vec<UserId>,
+    /// `true` if a piece mentions all members of the group.
+    pub mentions_all: bool,
     /// `true` if the author has passed on somebody's text or file.
     pub is_forwarded: bool,
     pub reply_to: Option<Quote>,

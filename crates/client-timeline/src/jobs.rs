@@ -16,8 +16,8 @@ use super::fields::decode;
 use super::intake::{Arrival, Intake};
 use super::keys::{self, CHAT, HEAD};
 use super::rows::{Head, earlier, structured};
-use super::search::Search;
-use super::sought::Decompose;
+use super::search::{Search, Wanted};
+use super::sought::{Decompose, Sought};
 use super::table::{Table, Turn};
 use super::unsent::Unsent;
 
@@ -233,10 +233,11 @@ impl Timeline {
                 self.answers.push(TimelineNotice::Chats { query: *query, chats });
             }
             Job::Query(query, TimelineQuery::Search { text, with, limit }) => {
-                let only = with.as_ref().map(|with| with.conversation(turn.me));
-                let search =
-                    Search::new(*query, text, *limit, only, &self.table.chats, turn.now, self.decompose);
-                self.searches.push_back(search);
+                let wanted = Wanted::Words(Sought::new(text, self.decompose));
+                self.begin_search(*query, wanted, with.as_ref(), *limit, turn);
+            }
+            Job::Query(query, TimelineQuery::Mentions { with, limit }) => {
+                self.begin_search(*query, Wanted::UnreadMentions, with.as_ref(), *limit, turn);
             }
             Job::Query(query, TimelineQuery::Fetch { with }) => {
                 self.fetcher.demands.add_query(with.conversation(turn.me), with, *query);
@@ -306,6 +307,18 @@ impl Timeline {
             }
         }
         Some(())
+    }
+
+    fn begin_search(
+        &mut self,
+        query: QueryNumber,
+        wanted: Wanted,
+        with: Option<&Target>,
+        limit: usize,
+        turn: &Turn<'_>,
+    ) {
+        let only = with.map(|with| with.conversation(turn.me));
+        self.searches.push_back(Search::new(query, wanted, limit, only, &self.table.chats, turn.now));
     }
 
     /// Reads a batch for the first search, unless that was ended meanwhile. Searches take turns.

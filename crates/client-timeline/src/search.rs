@@ -5,20 +5,19 @@ use std::fmt;
 
 use iris_client_base::QueryNumber;
 use iris_types::limits::TIMELINE_BATCH_ROWS;
-use iris_types::{ConversationId, ConversationTitle, Target, Timestamp};
+use iris_types::{ConversationId, ConversationTitle, Flags, Target, Timestamp};
 
 use super::api::{Hit, SearchBatch};
 use super::chat::Chat;
-use super::item::Item;
 use super::keys::ITEM;
-use super::sought::{Decompose, Searched, Sought};
+use super::sought::{Searched, Sought};
 use super::table::Transaction;
-use super::view::View;
+use super::view::{Line, View};
 
 /// A search that is not finished.
 pub(super) struct Search {
     pub(super) query: QueryNumber,
-    sought: Sought,
+    wanted: Wanted,
     /// The conversations with items that are not read yet, ascending by their `until`.
     cursors: Vec<Cursor>,
     /// Hits, the newest first, which wait because another conversation may have newer ones.
@@ -28,13 +27,21 @@ pub(super) struct Search {
     since: Option<Timestamp>,
 }
 
-/// The unread items of a conversation.
+/// The messages that a search looks for.
+pub(super) enum Wanted {
+    Words(Sought),
+    /// Those behind the read marker that mention the user, unless the user has written them or has blocked their author.
+    UnreadMentions,
+}
+
+/// The items of a conversation that a search has not read yet.
 #[derive(Clone)]
 pub(super) struct Cursor {
     with: Target,
     /// The title of the group, or the name of the other user.
     name: String,
     conversation: ConversationId,
+    first: u64,
     before: u64,
     /// None of them is later than this.
     until: Timestamp,
@@ -51,26 +58,30 @@ impl Search {
     /// Begins a search in the conversation `only`, or in all. An empty text is found nowhere.
     pub(super) fn new(
         query: QueryNumber,
-        text: &str,
+        wanted: Wanted,
         limit: usize,
         only: Option<ConversationId>,
         chats: &BTreeMap<ConversationId, Chat>,
         now: Timestamp,
-        decompose: Decompose,
     ) -> Self {
-        let sought = Sought::new(text, decompose);
         let since = only.filter(|only| !chats.contains_key(only)).map(|_| now);
-        let mut search = Self { query, sought, cursors: Vec::new(), held: Vec::new(), left: limit, since };
+        let mut search = Self { query, wanted, cursors: Vec::new(), held: Vec::new(), left: limit, since };
         for (conversation, chat) in chats.iter().filter(|(id, _)| only.is_none_or(|only| only == **id)) {
-            if chat.hole().is_some() {
+            let first = match &search.wanted {
+                Wanted::Words(_) => 0,
+                Wanted::UnreadMentions => chat.read.0.saturating_add(1),
+            };
+            if chat.lacks_from(first) {
                 search.since = search.since.max(Some(chat.complete_since().unwrap_or(now)));
             }
             let (last, until) = chat.last_item;
-            if last.0 > 0 && !search.sought.is_empty() {
+            let is_empty = matches!(&search.wanted, Wanted::Words(sought) if sought.is_empty());
+            if last.0 >= first.max(1) && !is_empty {
                 search.add(Cursor {
                     with: chat.with.clone(),
                     name: name_of(chat).to_owned(),
                     conversation: *conversation,
+                    first,
                     before: u64::MAX,
                     until,
                 });
@@ -84,7 +95,7 @@ impl Search {
         let Some(cursor) = self.cursors.last() else { return (Vec::new(), None) };
         let conversation = cursor.conversation;
         let (messages, next) =
-            transaction.messages(ITEM, conversation, 0..cursor.before, TIMELINE_BATCH_ROWS, true);
+            transaction.messages(ITEM, conversation, cursor.first..cursor.before, TIMELINE_BATCH_ROWS, true);
         let until = messages.last().map_or(cursor.until, |oldest| oldest.entry.sent_at);
         let mut view = View::new(transaction, conversation);
         let mut hits = Vec::new();
@@ -93,7 +104,7 @@ impl Search {
                 continue;
             }
             let line = view.stored_line(message);
-            if self.matches(&line.item, &cursor.name) {
+            if self.matches(&line, &cursor.name, transaction) {
                 hits.push(Hit::new(cursor.with.clone(), conversation, view.complete(transaction, line)));
             }
         }
@@ -123,11 +134,22 @@ impl Search {
         self.cursors.insert(at, cursor);
     }
 
-    fn matches(&self, item: &Item, chat: &str) -> bool {
-        item.message().is_some_and(|message| {
-            let file_name = message.file.as_ref().map(|file| file.name.as_str());
-            self.sought.is_in(Searched { text: &message.text, file_name, from: item.from.as_str(), chat })
-        })
+    fn matches(&self, line: &Line, chat: &str, transaction: &Transaction<'_>) -> bool {
+        let from = &line.item.from;
+        match &self.wanted {
+            Wanted::Words(sought) => line.item.message().is_some_and(|message| {
+                let file_name = message.file.as_ref().map(|file| file.name.as_str());
+                sought.is_in(Searched { text: &message.text, file_name, from: from.as_str(), chat })
+            }),
+            Wanted::UnreadMentions => {
+                let me = transaction.me;
+                let is_blocked = || {
+                    let direct = transaction.chat(ConversationId::direct(me, from));
+                    direct.is_some_and(|direct| direct.flags.has(Flags::BLOCKED))
+                };
+                from != me && line.mentions(me) && !is_blocked()
+            }
+        }
     }
 }
 

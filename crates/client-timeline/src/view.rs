@@ -1,6 +1,9 @@
 //! Turns the stored and the unsent messages of one conversation into items, with unsent relations applied.
 
-use iris_client_base::{Content, MessageName, MessageNumber, Piece, Reference, mentioned, pieces};
+use iris_client_base::{
+    Content, MessageName, MessageNumber, Piece, Reference, is_all, mark_mentions_of_all, mentioned, mentions,
+    pieces,
+};
 use iris_types::limits::QUOTE_BYTES_MAX;
 use iris_types::{ConversationId, MessageId, Offset, Seq, Timestamp, UserId};
 
@@ -34,6 +37,8 @@ pub(super) struct Line {
     pub(super) position: Position,
     pub(super) item: Item,
     reply_to: Option<Reference>,
+    /// `true` if the server has let `@all` notify all members.
+    has_notified_all: bool,
     /// Epoch in which a decrypted or deleted message was last checked for doubt.
     pub(super) checked_in: Option<u64>,
     /// The last edit or reaction that is shown, or zero.
@@ -42,7 +47,22 @@ pub(super) struct Line {
 
 impl Line {
     pub(super) const fn new(position: Position, item: Item) -> Self {
-        Self { position, item, reply_to: None, checked_in: None, last_change: Seq::ZERO }
+        Self {
+            position,
+            item,
+            reply_to: None,
+            has_notified_all: false,
+            checked_in: None,
+            last_change: Seq::ZERO,
+        }
+    }
+
+    /// Returns `true` if the text mentions `user`, with any capitals, or has notified all members.
+    pub(super) fn mentions(&self, user: &UserId) -> bool {
+        let means_user = |typed: &UserId| {
+            typed.as_str().eq_ignore_ascii_case(user.as_str()) || self.has_notified_all && is_all(typed)
+        };
+        self.item.message().is_some_and(|message| mentions(&message.text).iter().any(means_user))
     }
 }
 
@@ -74,6 +94,7 @@ impl<'a> View<'a> {
         let last_change = changes.map(|change| change.seq).max().unwrap_or_default();
         self.add_unsent_relations(&entry.from, Some(entry.id), number, &mut relations);
         let Folded { kind, is_doubtful, reply_to } = fold(&entry.from, &entry.body, &relations);
+        let has_notified_all = entry.body.attributes().mentions_all;
         let item = Item {
             seq: Some(entry.seq),
             id: Some(entry.id),
@@ -84,7 +105,7 @@ impl<'a> View<'a> {
             ..Item::new(key, entry.from, entry.sent_at, kind)
         };
         let checked_in = is_checked.then_some(epoch);
-        Line { position: entry.seq.0.into(), item, reply_to, checked_in, last_change }
+        Line { position: entry.seq.0.into(), item, reply_to, has_notified_all, checked_in, last_change }
     }
 
     pub(super) fn unsent_line(&self, unsent: &Unsent) -> Line {
@@ -130,11 +151,12 @@ impl<'a> View<'a> {
 
     /// Returns the item of a line with its styles and its quote.
     pub(super) fn complete(&mut self, transaction: &mut Transaction<'_>, line: Line) -> Item {
-        let Line { mut item, reply_to, .. } = line;
+        let Line { mut item, reply_to, has_notified_all, .. } = line;
         if let ItemKind::Message(message) = &mut item.kind {
             message.reply_to = reply_to.map(|reference| self.quote(transaction, &reference));
             if !transaction.is_missing_rows() {
                 message.pieces = pieces(&message.text);
+                message.mentions_all = has_notified_all && mark_mentions_of_all(&mut message.pieces);
                 message.mentions = mentioned(&message.pieces);
             }
         }

@@ -31,6 +31,10 @@ mod machine;
 mod options;
 #[cfg(feature = "vectors")]
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
+#[path = "../../protocol/tests/vectors/quiet_fields.rs"]
+mod quiet_fields;
+#[cfg(feature = "vectors")]
+#[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 #[path = "../../protocol/tests/vectors/server_fields.rs"]
 mod server_fields;
 #[cfg(target_arch = "wasm32")]

@@ -4,8 +4,8 @@
 use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, QueryNumber, RosterQuery};
 use iris_types::request::{BlockUser, MarkRead, RenameDevice, RevokeDevice, SetFlags};
 use iris_types::{
-    ConversationId, DeviceId, DeviceLabel, Flags, MessageId, PresenceTarget, Seq, SettingsChange, Target,
-    UserId,
+    ConversationId, DeviceId, DeviceLabel, Flags, MessageId, PresenceTarget, QuietChange, Seq,
+    SettingsChange, Target, UserId,
 };
 
 use crate::command::Command;
@@ -100,8 +100,8 @@ impl Client {
         self.ask(Query::Receipts { target: target.into(), seq }).await
     }
 
-    /// Changes the user's flags for a conversation: muted, pinned, archived. The flags in `mask` are set as in
-    /// `values`, and the others stay as they are. Answered by [`Event::Done`].
+    /// Changes the user's flags for a conversation: muted, pinned, archived, marked as unread. The flags in `mask` are set as
+    /// in `values`, and the others stay as they are. [`Flags::muted_until`] gives a mute an end. Answered by [`Event::Done`].
     pub async fn set_flags(
         &self,
         target: impl Into<Target>,
@@ -131,6 +131,18 @@ impl Client {
     /// Changes the user's privacy settings. Answered by [`Event::Done`].
     pub async fn change_settings(&self, change: SettingsChange) -> Result<QueryNumber, ClientError> {
         self.ask(Request::ChangeSettings(change)).await
+    }
+
+    /// Reads the user's quiet hours. Answered by [`Event::QuietHours`]. A change of them, on any device, is reported as
+    /// [`Event::SettingsChanged`].
+    pub async fn quiet_hours(&self) -> Result<QueryNumber, ClientError> {
+        self.start_query(iris_client_core::Query::Request(iris_types::request::Request::ReadQuietHours)).await
+    }
+
+    /// Changes the user's quiet hours. Answered by [`Event::QuietHours`].
+    pub async fn change_quiet_hours(&self, change: QuietChange) -> Result<QueryNumber, ClientError> {
+        let request = iris_types::request::Request::ChangeQuietHours(Box::new(change));
+        self.start_query(iris_client_core::Query::Request(request)).await
     }
 
     /// Watches the presence of these users, and of no others. [`Event::Presence`] reports it for each user

@@ -198,6 +198,7 @@ pub use iris_types::{
     Body, DeviceId, DeviceLabel, FileId, Flags, GroupDescription, GroupTitle, HookName, MessageId, Policy,
     UserId,
 };
+pub use iris_types::{InvalidSchedule, QuietChange, QuietHours, QuietSchedule, QuietSpan, ZoneOffset};
 pub use options::{Encryption, EncryptionMode, Options, Trust};
 pub use released::{
     Alarm, Audience, BodyKind, Change, ClientEvent, Contact, ContactTrust, ConversationEncryption,

@@ -24,6 +24,7 @@
 //!          6 · read receipts flag · last seen u8 · typing flag · at u64                         settings
 //!          7                                      the server was restored from a backup
 //!          8 · conversation [16] · seq u64 · message      a message from before the restore
+//!          10 · the fields of 5 · end u64         a state whose mute has an end
 //! upload   to target · caption text · reply · reference optional text · file (the rest)
 //! reply    0, or 1 · from text · id [16], or 2 · outbox number u64
 //! ```

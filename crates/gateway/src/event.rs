@@ -195,6 +195,11 @@ impl Event {
         };
         let mentions: Vec<String> =
             iris_client::mentions(text).iter().map(|user| spelled(user.as_str())).collect();
+        if let Some(fields) = data.as_object_mut()
+            && !mentions.iter().any(|name| name.eq_ignore_ascii_case(iris_types::MENTION_OF_ALL))
+        {
+            fields.remove("mentions_all");
+        }
         if !mentions.is_empty() {
             data["mentions"] = mentions.into();
         }

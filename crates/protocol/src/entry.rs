@@ -18,7 +18,7 @@ use crate::read_inbox::{OWN_BYTES, OwnSent, message_len, put_message, put_own, r
 use crate::read_receipts::{
     GROUP_RECEIPT_BYTES, put_group_receipt, put_receipt, read_group_receipt, read_receipt, receipt_len,
 };
-use crate::set_flags::{STATE_BYTES, put_state, read_state};
+use crate::set_flags::{put_mute_end, put_state, read_mute_end, read_state, state_len};
 use crate::settings::{SETTINGS_ENTRY_BYTES, put_settings_entry, read_settings};
 use crate::wire::{DecodeError, Reader, put_u64};
 
@@ -185,6 +185,9 @@ impl Entry {
             Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
                 finish_body(reader, &mut message.body)?;
             }
+            Self::Whole(InboxEntry { item: InboxItem::State(state), .. }) => {
+                state.flags = read_mute_end(reader)?.map_or(state.flags, |end| state.flags.muted_until(end));
+            }
             Self::OwnSent(own) => own.read_tagged_fields(reader)?,
             _ => reader.finish()?,
         }
@@ -279,6 +282,7 @@ impl<'a> EntryEncoder<'a> {
                     id: message.id,
                     sent_at: message.sent_at,
                     expires_at: message.body.attributes().expires_at,
+                    mentions_all: message.body.attributes().mentions_all,
                     body_hash: capabilities
                         .contains(Capabilities::FORMAT_3)
                         .then(|| hash_of_encrypted(&message.body))
@@ -292,10 +296,11 @@ impl<'a> EntryEncoder<'a> {
     /// Returns `true` if the entry has tagged fields, and so needs a frame of its own.
     pub(crate) fn has_tagged_fields(&self) -> bool {
         match self {
-            Self::Own(own) => own.expires_at.is_some() || own.body_hash.is_some(),
+            Self::Own(own) => own.expires_at.is_some() || own.body_hash.is_some() || own.mentions_all,
             Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
                 message.body.has_attributes()
             }
+            Self::Whole(InboxEntry { item: InboxItem::State(state), .. }) => state.flags.mute_end().is_some(),
             Self::Whole(_) => false,
         }
     }
@@ -320,13 +325,13 @@ impl<'a> EntryEncoder<'a> {
     /// Returns the encoded size of the entry in bytes, without the header of a frame or of a Batch item.
     pub(crate) fn len(&self) -> usize {
         match self {
-            Self::Own(OwnSent { expires_at: None, body_hash: None, .. }) => OWN_BYTES,
+            Self::Own(OwnSent { expires_at: None, body_hash: None, mentions_all: false, .. }) => OWN_BYTES,
             Self::Own(own) => OWN_BYTES + own.tagged_fields().len(),
             Self::Whole(entry) => match &entry.item {
                 InboxItem::Message(message) => message_len(message) + attributes_len(&message.body),
                 InboxItem::Receipt(receipt) => receipt_len(receipt),
                 InboxItem::GroupReceipt(_) => GROUP_RECEIPT_BYTES,
-                InboxItem::State(_) => STATE_BYTES,
+                InboxItem::State(state) => state_len(state),
                 InboxItem::Settings(..) => SETTINGS_ENTRY_BYTES,
                 InboxItem::Keys(notice) => notice_len(notice),
                 InboxItem::Queued(result) => result_len(result),
@@ -365,6 +370,7 @@ impl<'a> EntryEncoder<'a> {
             Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
                 put_attributes(out, &message.body)
             }
+            Self::Whole(InboxEntry { item: InboxItem::State(state), .. }) => put_mute_end(out, state.flags),
             Self::Whole(_) => {}
         }
     }

@@ -39,6 +39,7 @@ mod payload;
 pub mod ping;
 pub mod presence;
 pub mod queued;
+mod quiet_hours;
 pub mod read_group;
 pub mod read_history;
 pub mod read_inbox;

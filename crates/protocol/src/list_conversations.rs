@@ -43,10 +43,10 @@ impl Payload for ListConversations {
 /// 5  2  number of items
 /// 7     the items: conversation (16); length of the other member's name (1), other member, or a byte 0, length
 ///       of the group's title (1), title; 0 member, 1 invited, 2 gone (1); last seq (8); read up to this seq (8);
-///       unread messages (8); flags: 1 muted, 2 pinned, 4 archived, 8 blocked (1); then of the last message:
+///       unread messages (8); flags, as in ConversationState (1); then of the last message:
 ///       length of the sender's name (1), sender, time of the commit (8), kind of the body (1),
 ///       length of the preview (2), preview
-///       tagged fields
+///       tagged fields: 1 = for each mute with an end, the index of its item (2) and the end, Unix milliseconds (8)
 /// ```
 impl Payload for ConversationPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -59,23 +59,31 @@ impl Payload for ConversationPage {
         out.push(u8::from(self.more || count < self.items.len()));
         put_u16(out, count as u16);
         self.items.iter().take(count).for_each(|item| put_item(out, item));
+        put_mute_ends(out, self.items.iter().take(count));
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
         let more = reader.flag()?;
-        let items = reader.list(ITEM_BYTES_MIN, read_item)?;
+        let mut items = reader.list(ITEM_BYTES_MIN, read_item)?;
+        Reader::new(reader.take_rest()).finish_with(|tag, field| {
+            if tag == TAG_MUTE_ENDS { read_mute_ends(field, &mut items) } else { Ok(()) }
+        })?;
         Ok(Ok(Self { items, more }))
     }
 }
 
+const TAG_MUTE_ENDS: u8 = 1;
+/// Bytes that the end of one mute adds to a page at most, with the head of the tagged field.
+const MUTE_END_BYTES: usize = 13;
 const ITEM_BYTES_MIN: usize = 57;
 /// Size in bytes of the payload of a Conversations frame before its items: the request id, the byte that says if more
 /// pages follow, and the number of items.
 const HEAD_BYTES: usize = 7;
 
-/// Returns the number of bytes that [`put_item`] appends for one conversation of the list.
+/// Returns the number of bytes that one conversation adds to a page at most.
 fn item_len(item: &ConversationSummary) -> usize {
-    53 + peer_len(&item.with) + name_len(item.last.from.as_bytes()) + item.last.text.len()
+    let mute_end = if item.flags.mute_end().is_some() { MUTE_END_BYTES } else { 0 };
+    53 + mute_end + peer_len(&item.with) + name_len(item.last.from.as_bytes()) + item.last.text.len()
 }
 
 fn put_item(out: &mut Vec<u8>, item: &ConversationSummary) {
@@ -90,6 +98,29 @@ fn put_item(out: &mut Vec<u8>, item: &ConversationSummary) {
     put_u64(out, item.last.sent_at.0);
     out.push(item.last.kind.0);
     put_long(out, &item.last.text);
+}
+
+fn put_mute_ends<'a>(out: &mut Vec<u8>, items: impl Iterator<Item = &'a ConversationSummary>) {
+    let mut field = Vec::new();
+    for (index, item) in items.enumerate() {
+        if let Some(end) = item.flags.mute_end() {
+            put_u16(&mut field, index as u16);
+            put_u64(&mut field, end.0);
+        }
+    }
+    if !field.is_empty() {
+        out.push(TAG_MUTE_ENDS);
+        put_long(out, &field);
+    }
+}
+
+fn read_mute_ends(field: &[u8], items: &mut [ConversationSummary]) -> Result<(), DecodeError> {
+    let mut reader = Reader::new(field);
+    while !reader.is_empty() {
+        let item = items.get_mut(usize::from(reader.u16()?)).ok_or(DecodeError::Value)?;
+        item.flags = item.flags.muted_until(reader.timestamp()?);
+    }
+    Ok(())
 }
 
 fn read_item(reader: &mut Reader<'_>) -> Result<ConversationSummary, DecodeError> {

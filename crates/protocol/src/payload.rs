@@ -18,7 +18,7 @@ pub(crate) trait Payload: Sized {
     fn read(reader: &mut Reader<'_>) -> Fields<Self>;
 }
 
-/// Encoding of the frames ListDevices, ReadSettings and Done, which have no fields besides the request id.
+/// Encoding of the frames ListDevices, ReadSettings, ReadQuietHours and Done, which have no fields besides the request id.
 ///
 /// ```text
 /// 0  4  request

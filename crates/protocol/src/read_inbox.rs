@@ -22,7 +22,7 @@ const TAG_BODY_HASH: u8 = 1;
 /// 24  8  seq
 /// 32  16 message id
 /// 48  8  time of the commit, Unix milliseconds
-/// 56     tagged fields: 1 = hash of the body (8 bytes), 19 = the attribute `expires_at`
+/// 56     tagged fields: 1 = hash of the body (8 bytes), 19 and 25 = the attributes `expires_at` and `mentions_all`
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OwnSent {
@@ -33,6 +33,8 @@ pub struct OwnSent {
     pub sent_at: Timestamp,
     /// Time at which the message disappears. The server may have set it, so the device cannot know it from its body.
     pub expires_at: Option<Timestamp>,
+    /// `true` if the server lets the message mention all members.
+    pub mentions_all: bool,
     /// The first bytes of the SHA-256 of an encrypted body. A copy of the device may have encrypted the same message to other
     /// bytes, and the device needs the committed ones for its transcript.
     pub body_hash: Option<[u8; 8]>,
@@ -107,7 +109,7 @@ pub(crate) fn message_len(message: &InboxMessage) -> usize {
 /// 58+f+w 1  kind of the body
 /// 59+f+w 2  length of the body, b
 /// 61+f+w b  body
-///           tagged fields, which the caller appends: 16 to 21 = attributes
+///           tagged fields, which the caller appends: 16 to 25 = attributes
 /// ```
 pub(crate) fn put_message(out: &mut Vec<u8>, offset: Offset, message: &InboxMessage) {
     put_u64(out, offset.0);
@@ -204,6 +206,7 @@ impl OwnSent {
             id: reader.message_id()?,
             sent_at: reader.timestamp()?,
             expires_at: None,
+            mentions_all: false,
             body_hash: None,
         })
     }
@@ -218,6 +221,7 @@ impl OwnSent {
             attributes.read_field(tag, field).map_err(|_| DecodeError::Value)
         })?;
         self.expires_at = attributes.expires_at;
+        self.mentions_all = attributes.mentions_all;
         Ok(())
     }
 
@@ -230,6 +234,7 @@ impl OwnSent {
         }
         let mut attributes = Attributes::new();
         attributes.expires_at = self.expires_at;
+        attributes.mentions_all = self.mentions_all;
         fields.extend(attributes.encode());
         fields
     }

@@ -96,6 +96,7 @@ const fn documented_answer(kind: AnswerKind) -> &'static str {
         AnswerKind::Roster => "Roster or",
         AnswerKind::Receipts => "Receipts or",
         AnswerKind::Settings => "Settings or",
+        AnswerKind::QuietHours => "QuietHours or",
         AnswerKind::Presence => "Presences or",
         AnswerKind::Keys(KeyAnswerKind::KeyEventBytes) => "KeyEventBytes or",
         AnswerKind::Keys(KeyAnswerKind::DeviceList) => "DeviceList or",

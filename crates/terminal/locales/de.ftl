@@ -211,6 +211,10 @@ search-since = Nicht durchsucht: der Verlauf vor {$day}, der diesem Gerät fehlt
 ## Other commands
 
 done = Erledigt.
+quiet-none = Du hast keine Ruhezeiten.
+quiet-daily = Ruhezeit täglich von {$from} bis {$until} {$zone}
+quiet-weekly = Deine Ruhezeiten sind je nach Tag verschieden. Der Web-Client zeigt sie.
+quiet-paused = Benachrichtigungen pausieren bis {$day}, {$time}.
 changed = Geändert.
 renamed = Umbenannt.
 revoked = Für immer beendet.
@@ -292,6 +296,8 @@ receipt-delivered = zugestellt
 command-to = jemandem schreiben
 command-open = einen Chat der Liste öffnen
 command-next = den nächsten Chat mit Ungelesenem öffnen
+command-mentioned = ungelesene Nachrichten zeigen, die dich erwähnen
+command-mark = diesen Chat als ungelesen markieren, oder alle als gelesen
 command-search = in allen Chats auf diesem Gerät suchen
 command-reply = auf die letzte Nachricht antworten
 command-react = auf die letzte Nachricht reagieren, oder das zurücknehmen
@@ -307,6 +313,7 @@ command-receipts = wer deine letzte Nachricht erhalten und gelesen hat
 command-resend = erneut senden, was fehlschlug oder verloren ging
 command-discard = das stattdessen verwerfen
 command-mute = kein Ton für diesen Chat, außer bei Erwähnungen
+command-quiet = keine Benachrichtigung auf allen Geräten: täglich oder eine Weile
 command-mentions = ob Erwähnungen trotz Stummschaltung melden
 command-pin = oben anheften
 command-archive = archivieren

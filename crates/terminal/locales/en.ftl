@@ -202,6 +202,10 @@ search-since = Not searched: history from before {$day}, which this device lacks
 ## Other commands
 
 done = Done.
+quiet-none = You have no quiet hours.
+quiet-daily = Quiet each day from {$from} until {$until} {$zone}
+quiet-weekly = Your quiet hours differ from day to day. The web client shows them.
+quiet-paused = Notifications are paused until {$day}, {$time}.
 changed = Changed.
 renamed = Renamed.
 revoked = Ended, for ever.
@@ -283,6 +287,8 @@ receipt-delivered = delivered
 command-to = write to somebody
 command-open = open a conversation of the list
 command-next = open the next conversation with something unread
+command-mentioned = list the unread messages that mention you
+command-mark = mark this conversation as unread, or all as read
 command-search = look in all conversations on this device
 command-reply = reply to the last message
 command-react = react to the last message, or take that back
@@ -298,6 +304,7 @@ command-receipts = who has your last message, and who has read it
 command-resend = try again what was not sent, or what the server has lost
 command-discard = forget that instead
 command-mute = no bell for this conversation, except for mentions
+command-quiet = no notification on any device: each day, or for a while
 command-mentions = whether mentions get through the mute
 command-pin = keep it on top
 command-archive = put it away

@@ -1,6 +1,8 @@
 //! Converts times to the local time of day.
 
 use iris_types::Timestamp;
+#[cfg(feature = "tui")]
+use iris_types::{InvalidSchedule, QuietSchedule, QuietSpan, ZoneOffset, limits::ZONE_OFFSETS_MAX};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp as Instant, ZonedDateTime};
 
@@ -24,6 +26,22 @@ impl LocalTime {
         let millis = i64::try_from(at.0).unwrap_or_default();
         // Only a faulty server sends a time outside the calendar. It is shown as the start of 1970.
         Instant::from_millisecond(millis).unwrap_or_default().to_zoned_datetime(self.zone.clone())
+    }
+
+    /// Returns a schedule with these spans in this zone, and as many of its offsets from `now` on as a schedule holds.
+    #[cfg(feature = "tui")]
+    pub(crate) fn schedule(
+        &self,
+        spans: Vec<QuietSpan>,
+        now: Timestamp,
+    ) -> Result<QuietSchedule, InvalidSchedule> {
+        let offset = |since: Instant, offset: jiff::tz::Offset| {
+            ZoneOffset::new(Timestamp(since.as_millisecond().cast_unsigned()), (offset.seconds() / 60) as i16)
+        };
+        let now = self.at(now).timestamp();
+        let later = self.zone.following(now).map(|change| offset(change.timestamp(), change.offset()));
+        let offsets = [offset(now, self.zone.to_offset(now))].into_iter().chain(later).take(ZONE_OFFSETS_MAX);
+        QuietSchedule::new(spans, self.zone.iana_name().unwrap_or_default(), offsets.collect())
     }
 
     /// Returns a time like `21:04`.

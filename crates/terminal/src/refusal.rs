@@ -10,7 +10,7 @@ pub(crate) const fn reason(refusal: Refusal) -> &'static str {
     match refusal.code {
         ErrorCode::UnknownUser => "nobody has this user name, or its account is suspended",
         ErrorCode::EncryptionRequired => "only encrypted messages are allowed here, so start with --encrypt",
-        ErrorCode::UnknownOpcode => "the server is too old for end-to-end encryption",
+        ErrorCode::UnknownOpcode => "the server is too old for that, or its upgrade is not finished",
         code => code.name(),
     }
 }

@@ -159,7 +159,10 @@ impl Screen {
                 is_stale = self.app.has_reads();
                 self.carry_out().await?;
             }
-            match self.next(&mut keys, is_stale, &mut terminated, &mut hung_up).await {
+            let woken_by = self.next(&mut keys, is_stale, &mut terminated, &mut hung_up).await;
+            // Quiet hours and mutes count by the time of the event, which may follow a long wait.
+            self.app.set_now(wall());
+            match woken_by {
                 ScreenEvent::Client(Some(report)) => {
                     check_failure(&report)?;
                     if let Some(refusal) = final_refusal(&report) {
@@ -190,7 +193,6 @@ impl Screen {
                 }
             }
             is_stale = true;
-            self.app.set_now(wall());
             if self.carry_out().await? {
                 return Ok(None);
             }
@@ -292,10 +294,10 @@ impl Screen {
                     }
                 }
                 Effect::Search(text) => {
-                    let query = TimelineQuery::Search { text, with: None, limit: SCREEN_HITS_MAX };
-                    let asked = self.client.ask_timeline(query).await;
-                    let query = self.taken(asked)?;
-                    self.app.searching(query);
+                    self.search(TimelineQuery::Search { text, with: None, limit: SCREEN_HITS_MAX }).await?
+                }
+                Effect::Mentions => {
+                    self.search(TimelineQuery::Mentions { with: None, limit: SCREEN_HITS_MAX }).await?
                 }
                 Effect::EndSearch(query) => self.client.end_search(query).await?,
                 Effect::SendFile { to, path, caption, reply_to, as_file } => {
@@ -326,6 +328,13 @@ impl Screen {
             }
         }
         Ok(false)
+    }
+
+    async fn search(&mut self, query: TimelineQuery) -> Result<()> {
+        let asked = self.client.ask_timeline(query).await;
+        let query = self.taken(asked)?;
+        self.app.searching(query);
+        Ok(())
     }
 
     /// Unwraps the result of `Client::send` or `Client::ask`. If the client has rejected the message or query, shows

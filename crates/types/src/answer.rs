@@ -7,7 +7,8 @@ use crate::hook::{Hook, HookRefusal};
 use crate::keys::{KeyAnswer, KeyAnswerKind};
 use crate::{
     ConversationId, ConversationSummary, DeviceSummary, Durability, Fingerprint, GroupSummary, HistoryEntry,
-    InboxEntry, MessageId, Offset, Presence, ReceiptPage, Refusal, RosterPage, Seq, Settings, Timestamp,
+    InboxEntry, MessageId, Offset, Presence, QuietHours, ReceiptPage, Refusal, RosterPage, Seq, Settings,
+    Timestamp,
 };
 
 /// Answer to a login or a request.
@@ -32,6 +33,8 @@ pub enum Answer {
     Roster(RosterPage),
     Receipts(ReceiptPage),
     Settings(Settings),
+    /// The user's quiet hours, and the server's time, by which they and the ends of mutes count.
+    QuietHours(Box<QuietHours>, Timestamp),
     /// Presence of the requested users, in the same order.
     Presence(Vec<Presence>),
     Keys(KeyAnswer),
@@ -66,6 +69,7 @@ pub enum AnswerKind {
     Roster,
     Receipts,
     Settings,
+    QuietHours,
     Presence,
     Keys(KeyAnswerKind),
     FileTicket,
@@ -89,6 +93,7 @@ impl AnswerKind {
             Self::Roster => matches!(answer, Answer::Roster(_)),
             Self::Receipts => matches!(answer, Answer::Receipts(_)),
             Self::Settings => matches!(answer, Answer::Settings(_)),
+            Self::QuietHours => matches!(answer, Answer::QuietHours(..)),
             Self::Presence => matches!(answer, Answer::Presence(_)),
             Self::Keys(kind) => matches!(answer, Answer::Keys(keys) if keys.kind() as u8 == kind as u8),
             Self::FileTicket => matches!(answer, Answer::FileTicket(_)),

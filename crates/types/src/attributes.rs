@@ -13,6 +13,7 @@
 //! 22  current_timer: seconds (4)
 //! 23  take_back: a signed statement (112)
 //! 24  structure: the spans of a notice, see `structure.rs`
+//! 25  mentions_all: empty
 //! ```
 
 use std::fmt;
@@ -30,6 +31,10 @@ const TAG_MENTIONS: u8 = 21;
 const TAG_CURRENT_TIMER: u8 = 22;
 const TAG_TAKE_BACK: u8 = 23;
 const TAG_STRUCTURE: u8 = 24;
+const TAG_MENTIONS_ALL: u8 = 25;
+
+/// The name behind `@` that means all members of a group, unless one of them has it.
+pub const MENTION_OF_ALL: &str = "all";
 
 /// Attributes of a message. They are not signed, so a reader acts on the signed content instead.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,6 +60,9 @@ pub struct Attributes {
     pub take_back: Option<Box<TakeBack>>,
     /// Blocks, styles and links of a notice. Only the server sets it.
     pub structure: Option<Structure>,
+    /// `true` if the message notifies all members as a mention does. Only the server sets it, if `mentions` has the name `all`
+    /// and the sender may do that.
+    pub mentions_all: bool,
 }
 
 /// A message that another one removes.
@@ -97,6 +105,7 @@ impl Attributes {
             current_timer: None,
             take_back: None,
             structure: None,
+            mentions_all: false,
         }
     }
 
@@ -108,18 +117,15 @@ impl Attributes {
     /// Checks that a client may send these attributes.
     ///
     /// # Errors
-    /// [`InvalidAttributes`] beyond a limit, for `current_timer` and `structure`, and for a change of the timer that is quiet or
+    /// [`InvalidAttributes`] beyond a limit, for those that only the server sets, and for a change of the timer that is quiet or
     /// expires, because members have to notice such a change.
     pub fn check(&self) -> Result<(), InvalidAttributes> {
         let is_timer_valid = self.timer.is_none_or(|timer| {
             Timer::from_seconds(timer.0).is_some() && !self.quiet && self.expires_at.is_none()
         });
         let is_bounded = self.removes.len() <= REMOVES_MAX && self.mentions.len() <= MENTIONS_MAX;
-        if is_timer_valid && is_bounded && self.current_timer.is_none() && self.structure.is_none() {
-            Ok(())
-        } else {
-            Err(InvalidAttributes)
-        }
+        let is_of_server = self.current_timer.is_some() || self.structure.is_some() || self.mentions_all;
+        if is_timer_valid && is_bounded && !is_of_server { Ok(()) } else { Err(InvalidAttributes) }
     }
 
     /// Returns the attributes as tagged fields.
@@ -163,6 +169,9 @@ impl Attributes {
         if let Some(structure) = &self.structure {
             put_field(&mut out, TAG_STRUCTURE, structure.as_bytes());
         }
+        if self.mentions_all {
+            put_field(&mut out, TAG_MENTIONS_ALL, &[]);
+        }
         out
     }
 
@@ -189,7 +198,8 @@ impl Attributes {
     pub fn read_field(&mut self, tag: u8, field: &[u8]) -> Result<(), InvalidAttributes> {
         match tag {
             TAG_QUIET if field.is_empty() => self.quiet = true,
-            TAG_QUIET => return Err(InvalidAttributes),
+            TAG_MENTIONS_ALL if field.is_empty() => self.mentions_all = true,
+            TAG_QUIET | TAG_MENTIONS_ALL => return Err(InvalidAttributes),
             TAG_REMOVES => self.removes = field.chunks(24).map(read_removed).collect::<Result<_, _>>()?,
             TAG_TIMER => self.timer = Some(Timer(u32::from_be_bytes(array(field)?))),
             TAG_EXPIRES_AT => self.expires_at = Some(Timestamp(u64::from_be_bytes(array(field)?))),
@@ -318,6 +328,7 @@ mod tests {
             current_timer: Timer::from_seconds(3_600),
             take_back: Some(Box::new(TakeBack::new(removed().id, [2; 32], [3; 64]))),
             structure: Some(Structure::from_bytes(&[5; 12])),
+            mentions_all: true,
         };
         let bytes = all.encode();
         assert_eq!(Attributes::decode(&bytes), Ok(all));
@@ -353,6 +364,7 @@ mod tests {
             Attributes { quiet: true, ..timer(0) },
             Attributes { expires_at: Some(Timestamp(1)), ..timer(0) },
             Attributes { current_timer: Some(Timer::OFF), ..Attributes::new() },
+            Attributes { mentions_all: true, ..Attributes::new() },
             Attributes { structure: Some(Structure::from_bytes(&[])), ..Attributes::new() },
         ] {
             assert_eq!(bad.check(), Err(InvalidAttributes), "{bad:?}");

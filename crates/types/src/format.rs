@@ -57,6 +57,12 @@ impl Format {
     pub const RESET_TIMES: Self = Self(3);
     /// Notices have a structure and a longer text, and a webhook has its last refusal.
     pub const NOTICE_STRUCTURES: Self = Self(3);
+    /// A message can mention all members of its group.
+    pub const MENTIONS_OF_ALL: Self = Self(3);
+    /// A mute may have an end, and a conversation may be marked as unread.
+    pub const LATER_FLAGS: Self = Self(3);
+    /// Users have quiet hours.
+    pub const QUIET_HOURS: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -4,8 +4,8 @@ use bytes::Bytes;
 
 use crate::keys::KeyNotice;
 use crate::{
-    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, ErrorCode, GroupReceipt, MessageId, Offset,
-    Receipt, Seq, Settings, Timestamp, UserId,
+    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, ErrorCode, Flags, GroupReceipt, MessageId,
+    Offset, Receipt, Seq, Settings, Timestamp, UserId,
 };
 
 /// An entry of a user's inbox.
@@ -170,54 +170,6 @@ pub struct ConversationState {
     pub unread: u64,
     pub flags: Flags,
     pub at: Timestamp,
-}
-
-/// Settings of a user for a conversation, as bits.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Flags(u8);
-
-impl Flags {
-    /// The user is not notified of new messages in the conversation.
-    pub const MUTED: Self = Self(1);
-    /// The conversation stays at the top of the user's conversation list.
-    pub const PINNED: Self = Self(2);
-    /// The conversation is archived: clients hide it from the main conversation list.
-    pub const ARCHIVED: Self = Self(4);
-    /// The user has blocked the other member of a direct conversation. Only [`crate::request::BlockUser`] changes it.
-    pub const BLOCKED: Self = Self(8);
-    /// While the conversation is muted, a mention of the user causes no notification either. Only a server that offers
-    /// attributes lets [`crate::request::SetFlags`] change it.
-    pub const MENTIONS_MUTED: Self = Self(16);
-    /// Flags that [`crate::request::SetFlags`] can change on every server.
-    pub const SETTABLE: Self = Self(7);
-
-    /// Returns `true` if these are only flags of [`Self::SETTABLE`] and [`Self::MENTIONS_MUTED`].
-    #[must_use]
-    pub const fn is_settable(self) -> bool {
-        !self.has(Self::BLOCKED)
-    }
-
-    /// Returns the flags with these bits. `None` if a bit without a meaning is set.
-    #[must_use]
-    pub const fn from_bits(bits: u8) -> Option<Self> {
-        if bits < 32 { Some(Self(bits)) } else { None }
-    }
-
-    #[must_use]
-    pub const fn bits(self) -> u8 {
-        self.0
-    }
-
-    #[must_use]
-    pub const fn has(self, other: Self) -> bool {
-        self.0 & other.0 == other.0
-    }
-
-    /// Returns the flags with the bits in `mask` replaced by those of `values`.
-    #[must_use]
-    pub const fn changed(self, mask: Self, values: Self) -> Self {
-        Self(self.0 & !mask.0 | values.0 & mask.0)
-    }
 }
 
 /// A conversation in a user's conversation list.

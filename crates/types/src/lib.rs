@@ -20,6 +20,7 @@ pub mod counter;
 pub mod durability;
 pub mod error;
 pub mod files;
+mod flags;
 pub mod format;
 pub mod group;
 pub mod hidden_text;
@@ -33,6 +34,7 @@ pub mod pasted;
 pub mod placement;
 pub mod planted;
 pub mod presence;
+mod quiet_hours;
 pub mod receipt;
 pub mod request;
 pub mod shedding;
@@ -44,22 +46,24 @@ pub mod text;
 pub mod traces;
 pub mod user;
 
-pub use attributes::{Attributes, FileId, InvalidAttributes, RemovedMessage, Timer};
+pub use attributes::{Attributes, FileId, InvalidAttributes, MENTION_OF_ALL, RemovedMessage, Timer};
 pub use conversation::{ConversationId, ConversationTitle, Target};
 pub use counter::{CellId, Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
 pub use durability::Durability;
 pub use error::{ErrorCode, Refusal};
+pub use flags::Flags;
 pub use format::Format;
 pub use group::{
     Change, ChangeGroup, CreateGroup, GroupChange, GroupSummary, InvalidChange, Policy, Role, RosterItem,
     RosterPage,
 };
 pub use inbox::{
-    ConversationState, ConversationSummary, Cursor, Fingerprint, Flags, HistoryEntry, InboxEntry, InboxItem,
+    ConversationState, ConversationSummary, Cursor, Fingerprint, HistoryEntry, InboxEntry, InboxItem,
     InboxMessage, MembershipStatus, Preview, QueuedOutcome, QueuedResult,
 };
 pub use message::{Body, BodyKind, MessageId, Shown};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};
+pub use quiet_hours::{InvalidSchedule, QuietChange, QuietHours, QuietSchedule, QuietSpan, ZoneOffset};
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
 pub use storage::{BlockRef, ChunkId, LogId, RunName};
 pub use stub::Stub;

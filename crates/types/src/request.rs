@@ -14,7 +14,7 @@ use crate::limits::{NAME_BYTES_MAX, NONCE_BYTES};
 use crate::placement::VnodeCount;
 use crate::{
     Body, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Durability, Fingerprint, Flags,
-    MessageId, Offset, PresenceTarget, Seq, SettingsChange, Target, Timestamp, UserId, VnodeId,
+    MessageId, Offset, PresenceTarget, QuietChange, Seq, SettingsChange, Target, Timestamp, UserId, VnodeId,
 };
 
 /// Address of an open connection: its edge, its event loop, and its slot in that loop. Slots are reused, and
@@ -114,6 +114,9 @@ pub enum Request {
     /// Requests the user's privacy settings.
     ReadSettings,
     ChangeSettings(SettingsChange),
+    ReadQuietHours,
+    /// Changes the user's quiet hours, and requests the result.
+    ChangeQuietHours(Box<QuietChange>),
     /// Replaces the list of users whose presence the connection watches. The connection gets their presence immediately
     /// and after each change.
     Watch(Vec<PresenceTarget>),
@@ -160,6 +163,8 @@ impl Request {
             Self::BlockUser(_) => "block_user",
             Self::ReadSettings => "read_settings",
             Self::ChangeSettings(_) => "change_settings",
+            Self::ReadQuietHours => "read_quiet_hours",
+            Self::ChangeQuietHours(_) => "change_quiet_hours",
             Self::Watch(_) => "watch",
             Self::ReadPresence(_) => "read_presence",
             Self::Typing { .. } => "typing",
@@ -201,6 +206,8 @@ impl Request {
             | Self::SetFlags(_)
             | Self::ReadSettings
             | Self::ChangeSettings(_)
+            | Self::ReadQuietHours
+            | Self::ChangeQuietHours(_)
             | Self::Watch(_)
             | Self::ReadPresence(_)
             | Self::Typing { .. } => vnodes.of_user(user),
@@ -225,6 +232,8 @@ impl Request {
             Self::ReadRoster(_) => (AnswerKind::Roster, Page, Read),
             Self::ReadReceipts(_) => (AnswerKind::Receipts, Page, Read),
             Self::ReadSettings => (AnswerKind::Settings, Small, Read),
+            Self::ReadQuietHours => (AnswerKind::QuietHours, Small, Read),
+            Self::ChangeQuietHours(_) => (AnswerKind::QuietHours, Small, Write),
             Self::Watch(_) => (AnswerKind::Done, Page, Read),
             Self::ReadPresence(_) => (AnswerKind::Presence, Page, Read),
             Self::Typing { .. } => (AnswerKind::None, Small, Read),
@@ -271,6 +280,8 @@ impl Request {
             | Self::BlockUser(_)
             | Self::ReadSettings
             | Self::ChangeSettings(_)
+            | Self::ReadQuietHours
+            | Self::ChangeQuietHours(_)
             | Self::Typing { .. }
             | Self::CreateFile(_)
             | Self::OpenFile(_)

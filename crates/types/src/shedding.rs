@@ -46,6 +46,7 @@ impl Class {
             | Request::ListConversations(_)
             | Request::ListBlocked(_)
             | Request::ReadSettings
+            | Request::ReadQuietHours
             | Request::OpenFile(_)
             | Request::ListHooks { .. } => Self::Reads,
             Request::ChangeHook(change) if change.hash.is_none() => Self::Essential,
@@ -60,6 +61,7 @@ impl Class {
             | Request::MarkRead(_)
             | Request::SetFlags(_)
             | Request::ChangeSettings(_)
+            | Request::ChangeQuietHours(_)
             | Request::CreateFile(_)
             | Request::ChangeHook(_) => Self::Sends,
             // A device reads keys to decrypt the messages that it receives.

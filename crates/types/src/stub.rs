@@ -49,8 +49,13 @@ impl Body {
         let mut bytes = vec![MARK, stub.kind.0];
         bytes.extend_from_slice(&stub.key_event.unwrap_or_default().0.to_be_bytes());
         bytes.extend_from_slice(&stub.hash);
-        let attributes =
-            Attributes { file: None, mentions: Vec::new(), structure: None, ..self.attributes().clone() };
+        let attributes = Attributes {
+            file: None,
+            mentions: Vec::new(),
+            mentions_all: false,
+            structure: None,
+            ..self.attributes().clone()
+        };
         Self::of_change(Bytes::from(bytes)).with_attributes(attributes)
     }
 

@@ -1,8 +1,10 @@
-//! Rules for the attributes of a message: the right to set the timer, the time of expiry, and the comparison of retries.
+//! Rules for the attributes of a message: the right to set the timer, the time of expiry, the mention of all members, and the
+//! comparison of retries.
 
 use iris_server_limits::RETENTION_DAYS_MAX;
 use iris_tables::Window;
-use iris_types::{Body, BodyKind, ErrorCode, Role, Stub, Timer, Timestamp};
+use iris_types::limits::MENTION_OF_ALL_MEMBERS_MAX;
+use iris_types::{Body, BodyKind, ErrorCode, MENTION_OF_ALL, Role, Stub, Timer, Timestamp, UserId};
 
 use crate::conversation::{Author, Conversation, Members};
 use crate::{ChunkNumber, Event, rows};
@@ -43,6 +45,25 @@ pub(crate) fn stamp(
     let mut stamped = sent.clone();
     stamped.expires_at = Some(sent.expires_at.into_iter().chain(by_timer).fold(latest, Timestamp::min));
     body.with_attributes(stamped)
+}
+
+/// Returns `body` with the attribute `mentions_all` if it mentions `all` in a group where that means everybody: nobody there has
+/// this name, and the group is small or the author is an admin. Other messages are not refused, because a text may contain any word.
+pub(crate) fn with_mention_of_all(conversation: &Conversation, author: &Author, body: Body) -> Body {
+    let is_all = |name: &UserId| name.as_str().eq_ignore_ascii_case(MENTION_OF_ALL);
+    let sent = body.attributes();
+    if sent.mentions.iter().any(is_all)
+        && !sent.quiet
+        && let Some(group) = conversation.group()
+        && let Author::Member(user) = author
+        && (group.joined <= MENTION_OF_ALL_MEMBERS_MAX || group.role(user) != Some(Role::Member))
+        && !group.members().any(|(member, _)| is_all(member))
+    {
+        let mut stamped = sent.clone();
+        stamped.mentions_all = true;
+        return body.with_attributes(stamped);
+    }
+    body
 }
 
 /// Returns `true` if `retry` is the body with which the message `stored` was sent.

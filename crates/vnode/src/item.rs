@@ -8,7 +8,7 @@
 //!    [`crate::entry_body`]
 //! 3. receipt: conversation 16, user, delivered, read, at
 //! 4. group receipt: group 16, seq, delivered, read, members, markers of all members: delivered, read; at
-//! 5. conversation state: conversation 16, read, unread, flags 1, at
+//! 5. conversation state: conversation 16, read, unread, flags 1, at; tagged 1: end of the mute
 //! 6. settings: read receipts 1, last seen 1, typing 1, at
 //! 7. key notice: at, key event (0: none), and if there is one: other user, or a zero byte and group 16
 //! 8. a queued message was sent: id 16, at, conversation 16, seq, sent-at
@@ -24,7 +24,9 @@ use iris_types::{
 use crate::codec::{Malformed, Reader, put_date, put_name, put_sent_at, put_varint};
 use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
 use crate::settings::{put_settings, read_settings};
+use crate::user_conversation::{put_mute_end, with_mute_end};
 
+const MUTE_END_TAG: u64 = 1;
 const LAYOUT: &str = "inbox item";
 
 #[must_use]
@@ -70,6 +72,7 @@ pub fn put(bytes: &mut Vec<u8>, item: &StoredItem) {
             put_varint(bytes, state.unread);
             bytes.put_u8(state.flags.bits());
             put_date(bytes, state.at);
+            put_mute_end(bytes, MUTE_END_TAG, state.flags);
         }
         InboxItem::Settings(settings, at) => {
             bytes.put_u8(6);
@@ -136,13 +139,7 @@ pub fn decode(value: Bytes, owner: &UserId) -> Result<StoredItem, Malformed> {
             all_members: read_marks(&mut reader)?,
             at: reader.date()?,
         }),
-        5 => InboxItem::State(ConversationState {
-            conversation: reader.conversation()?,
-            read: reader.seq()?,
-            unread: reader.varint()?,
-            flags: Flags::from_bits(reader.u8()?).ok_or(Malformed(LAYOUT))?,
-            at: reader.date()?,
-        }),
+        5 => return read_state(reader).map(InboxItem::State),
         6 => InboxItem::Settings(read_settings(&mut reader)?, reader.date()?),
         7 => InboxItem::Keys(read_key_notice(&mut reader)?),
         kind @ (8 | 9) => InboxItem::Queued(read_queued_result(&mut reader, kind == 8)?),
@@ -150,6 +147,19 @@ pub fn decode(value: Bytes, owner: &UserId) -> Result<StoredItem, Malformed> {
     };
     reader.end()?;
     Ok(item)
+}
+
+fn read_state(mut reader: Reader) -> Result<ConversationState, Malformed> {
+    let mut state = ConversationState {
+        conversation: reader.conversation()?,
+        read: reader.seq()?,
+        unread: reader.varint()?,
+        flags: Flags::from_bits(reader.u8()?).ok_or(Malformed(LAYOUT))?,
+        at: reader.date()?,
+    };
+    let mut tagged = reader.tagged();
+    state.flags = with_mute_end(state.flags, tagged.take(MUTE_END_TAG)?)?;
+    tagged.end().map(|()| state)
 }
 
 /// Decodes an inbox item that is a group message. Unlike `decode`, it does not need the name of the inbox's owner.

@@ -7,7 +7,7 @@ use iris_types::request::{SendMessage, Sent};
 use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp, UserId};
 
 use crate::ChunkNumber;
-use crate::attributes::{check_attributes, is_retry_of, stamp};
+use crate::attributes::{check_attributes, is_retry_of, stamp, with_mention_of_all};
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
 use crate::events::{Authorship, MessageEvent};
 use crate::files::check_upload;
@@ -26,6 +26,8 @@ pub struct DedupLookup {
     pub is_id_taken: bool,
     /// `true` if the format of the data can store one id for several authors. Otherwise the second one is refused.
     pub has_author_ids: bool,
+    /// `true` if the format of the data can store that a message mentions all members.
+    pub has_mentions_of_all: bool,
     /// `true` if the message that [`SendMessage::previous`] names is committed. Used only if [`must_look_up_previous`]
     /// returns `true`.
     pub previous_exists: bool,
@@ -105,6 +107,11 @@ pub fn decide(
         Ok((authorship, seq)) => {
             let body = with_targets(&send.body, &lookups.targets);
             let body = stamp(conversation, body, lookups.retention_days, now);
+            let body = if lookups.has_mentions_of_all {
+                with_mention_of_all(conversation, author, body)
+            } else {
+                body
+            };
             let body = if lookups.is_deleted { body.to_stub() } else { body };
             let (event, sent) = append(conversation, authorship, send.id, id_key, body, (seq, now), chunk);
             Decision::New { event, sent }

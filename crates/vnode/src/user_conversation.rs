@@ -7,15 +7,17 @@
 //! last of these, flags 1, number of ranges of own messages after the read marker, then the ranges, ascending. Each
 //! range: distance of its first message from the end of the range before (or from the read marker), number of messages
 //! that follow the first. Tagged field 1: seq of the last quiet message. Tagged field 2: name of the blocked user.
+//! Tagged field 3: end of the mute.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::OWN_RANGES_MAX;
 use iris_types::{Flags, Seq, UserId};
 
-use crate::codec::{Malformed, Reader, put_name, put_tagged, put_varint};
+use crate::codec::{Malformed, Reader, put_date, put_name, put_tagged, put_varint};
 
 const LAST_QUIET_TAG: u64 = 1;
 const BLOCKED_TAG: u64 = 2;
+const MUTE_END_TAG: u64 = 3;
 
 /// State of a conversation for one member: the read marker, the flags, and the member's own messages, which are left
 /// out of the unread count.
@@ -193,6 +195,7 @@ impl UserConversation {
             put_name(&mut field, blocked.as_bytes());
             put_tagged(bytes, BLOCKED_TAG, &field);
         }
+        put_mute_end(bytes, MUTE_END_TAG, self.flags);
     }
 
     /// Decodes a member's state of a conversation from its row in the table ConversationLists.
@@ -226,6 +229,7 @@ impl UserConversation {
             blocked = Some(Box::new(field.user()?));
             field.end()?;
         }
+        let flags = with_mute_end(flags, tagged.take(MUTE_END_TAG)?)?;
         tagged.end()?;
         let conversation = Self {
             read,
@@ -239,6 +243,22 @@ impl UserConversation {
         };
         if conversation.is_sound() { Ok(conversation) } else { Err(Malformed(layout)) }
     }
+}
+
+/// Appends the end of a mute as the tagged field `tag`, if there is one.
+pub(crate) fn put_mute_end(bytes: &mut Vec<u8>, tag: u64, flags: Flags) {
+    if let Some(end) = flags.mute_end() {
+        let mut field = Vec::new();
+        put_date(&mut field, end);
+        put_tagged(bytes, tag, &field);
+    }
+}
+
+/// Returns `flags` with the end that [`put_mute_end`] has written.
+pub(crate) fn with_mute_end(flags: Flags, field: Option<Reader>) -> Result<Flags, Malformed> {
+    let Some(mut field) = field else { return Ok(flags) };
+    let end = field.date()?;
+    field.end().map(|()| flags.muted_until(end))
 }
 
 #[cfg(test)]
@@ -300,7 +320,7 @@ mod tests {
             &[5, 9, 1, 5, 0, 0][..],
             &[5, 9, 3, 7, 0, 0],
             &[5, 9, 2, 7, 0, 1, 2, 0],
-            &[5, 9, 0, 0, 32, 0],
+            &[5, 9, 0, 0, 64, 0],
             &[5, 9, 0, 0, 0, 1, 0, 0],
             &[5, 9, 2, 7, 0, 2, 3, 0],
         ] {

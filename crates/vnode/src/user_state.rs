@@ -2,7 +2,7 @@
 
 use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::request::TokenInfo;
-use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings, Timestamp, UserId};
+use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, QuietHours, Settings, Timestamp, UserId};
 
 use crate::account::Account;
 use crate::home::HomeRow;
@@ -39,6 +39,8 @@ pub struct UserState {
     /// The user's home as this cell knows it. `None` if it has heard of no move.
     pub home: Option<Box<HomeRow>>,
     pub settings: Settings,
+    /// `None` if the user has neither a schedule nor a pause.
+    pub quiet_hours: Option<Box<QuietHours>>,
     /// Number of the chunk with the latest event that changed this user. Answers that depend on the current state are
     /// sent only after that chunk is committed.
     pub last_change: ChunkNumber,
@@ -212,7 +214,15 @@ impl UserState {
         let devices = self.devices.as_ref().map_or(0, |devices| devices.bytes());
         let account = self.account.as_ref().map_or(0, |account| account.bytes());
         let keys = self.keys.as_ref().map_or(0, |keys| keys.bytes());
+        let quiet_hours = self.quiet_hours.as_ref().map_or(0, |hours| {
+            let schedule = &hours.schedule;
+            size_of::<QuietHours>()
+                + size_of_val(schedule.spans())
+                + schedule.zone().len()
+                + size_of_val(schedule.offsets())
+        });
         size_of::<Self>()
+            + quiet_hours
             + devices
             + account
             + keys

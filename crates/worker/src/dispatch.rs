@@ -60,6 +60,7 @@ use crate::requests::list_conversations::list_conversations;
 use crate::requests::list_devices::list_devices;
 use crate::requests::mark_read::mark_read;
 use crate::requests::page::page_read;
+use crate::requests::quiet_hours::{change_quiet_hours, read_quiet_hours};
 use crate::requests::read_group::read_group;
 use crate::requests::read_history::read_history;
 use crate::requests::read_inbox::read_inbox;
@@ -351,6 +352,8 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         Request::SetFlags(set) => set_flags(vnodes, cx, slot, caller, set),
         Request::ReadSettings => read_settings(vnodes, cx, slot, &caller),
         Request::ChangeSettings(change) => change_settings(vnodes, cx, slot, &caller, change),
+        Request::ReadQuietHours => read_quiet_hours(vnodes, cx, slot, &caller),
+        Request::ChangeQuietHours(change) => change_quiet_hours(vnodes, cx, slot, &caller, *change),
         Request::Watch(watched) => watch(vnodes, cx, slot, caller, watched),
         Request::ReadPresence(watched) => read_presence(vnodes, cx, slot, caller, watched),
         Request::Typing { target, on } => typing(vnodes, cx, slot, &caller, target, on),

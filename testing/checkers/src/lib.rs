@@ -35,5 +35,5 @@ pub use record::{
     Message, MessageTarget, Observation, Record, RepeatFact, RevocationFact, Seen, SendFact, ServerFact,
     User,
 };
-pub use recording::{DeviceInfo, Recording};
+pub use recording::{DeviceInfo, Recording, recorded_flags};
 pub use violation::{Invariant, Violation};

@@ -100,7 +100,7 @@ impl Recording {
                 conversation: self.conversation(state.conversation),
                 read: state.read.0,
                 unread: state.unread,
-                flags: state.flags.bits(),
+                flags: recorded_flags(state.flags),
             },
             InboxItem::Settings(settings, _) => Notification::Settings(PrivacySettings {
                 read_receipts: settings.read_receipts,
@@ -277,4 +277,10 @@ impl<T: Clone + Eq + std::hash::Hash> Table<T> {
         self.numbers.insert(value.clone(), number);
         number
     }
+}
+
+/// Returns the bits of flags, and 64 for a mute with an end.
+#[must_use]
+pub fn recorded_flags(flags: iris_types::Flags) -> u8 {
+    flags.bits() | flags.mute_end().map_or(0, |_| 64)
 }

@@ -1,5 +1,6 @@
 /** The commands of `docs/reference/chat-json.md`. */
 import type { Durability, FileInfo, Policy, Role } from './events.js';
+import type { QuietSpan, ZoneOffset } from './later-events.js';
 /** The fields of each command. The machine checks which of them go together. */
 export interface CommandFields {
     send: {
@@ -42,9 +43,12 @@ export interface CommandFields {
         with?: string | undefined;
         group?: string | undefined;
         mute?: boolean | undefined;
+        /** Mutes until this time of the server. */
+        mute_until?: number | undefined;
         mute_mentions?: boolean | undefined;
         pin?: boolean | undefined;
         archive?: boolean | undefined;
+        mark_unread?: boolean | undefined;
     };
     typing: {
         conversation?: string | undefined;
@@ -117,6 +121,12 @@ export interface CommandFields {
         read_receipts?: boolean | undefined;
         last_seen?: 'everybody' | 'contacts' | 'nobody' | undefined;
         typing?: boolean | undefined;
+    };
+    quiet_hours: {
+        spans?: Array<QuietSpan> | undefined;
+        zone?: string | undefined;
+        offsets?: Array<ZoneOffset> | undefined;
+        paused_until?: number | undefined;
     };
     devices: Record<string, never>;
     device_rename: {
@@ -233,6 +243,12 @@ export interface CommandFields {
         with?: string | undefined;
         group?: string | undefined;
         text: string;
+        limit?: number | undefined;
+    };
+    mentions: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
         limit?: number | undefined;
     };
     chats: Record<string, never>;

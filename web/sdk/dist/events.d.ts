@@ -64,6 +64,8 @@ export interface Message extends Content, OldEntry {
     file?: FileInfo;
     /** Users whom the text mentions. */
     mentions?: Array<string>;
+    /** `true` if the text has `@all`, and that has notified all members of the group. */
+    mentions_all?: true;
     /** `true` if the author has passed on somebody's text or file. */
     forwarded?: true;
     /** `true` if the text is not the first version. */
@@ -178,6 +180,10 @@ export interface Flags {
     blocked: boolean;
     /** `true` if mentions do not get through `muted`. */
     mentions_muted?: true;
+    /** The server's time at which `muted` ends. No event tells that it has. */
+    muted_until?: number;
+    /** `true` if the user has marked the conversation as unread. */
+    marked_unread?: true;
 }
 /**
  * Preview of the last message of a conversation. `text` is the beginning of a text message. Otherwise it is `null`,
@@ -331,6 +337,10 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         blocked: boolean;
         /** `true` if mentions do not get through `muted`. */
         mentions_muted?: true;
+        /** The server's time at which `muted` ends. No event tells that it has. */
+        muted_until?: number;
+        /** `true` if the user has marked the conversation as unread. */
+        marked_unread?: true;
     };
     /** The event `receipt`: up to which messages `user`, the other member of a direct conversation, has received and read. */
     receipt: {

@@ -4,13 +4,14 @@ import { type Handler } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
-import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
+import type { ChatSummary, Hit, SearchBatch, TimelinePage } from './items.js';
 import type { Entry } from './events.js';
 import type { Load } from './later-events.js';
 import type { Losses } from './losses.js';
 import { type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer } from './pointer.js';
+import { Quiet } from './quiet-hours.js';
 import { type Sending } from './sends.js';
 import { Timeline, type TimelineQuestion } from './timeline.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
@@ -27,6 +28,7 @@ export declare class Iris {
     readonly files: Files;
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     readonly webhooks: Webhooks;
+    readonly quietHours: Quiet;
     /** News that needs no confirmation. Later releases add names. */
     readonly notices: {
         /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -117,6 +119,8 @@ export declare class Iris {
         place?: With;
         limit?: number;
     }): AsyncGenerator<SearchBatch, void>;
+    /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
+    mentions(place?: With): Promise<Hit[]>;
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     outbox(): Promise<Outgoing[]>;
     /**
@@ -153,12 +157,17 @@ export declare class Iris {
     read(target: Target, seq: number): Promise<void>;
     /** Returns the members who have received and read a message. */
     receipts(target: Target, seq: number): Promise<Receipts>;
-    /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
+    /**
+     * Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set.
+     * `mute_until` mutes until that time of the server. `mark_unread` stays until an application clears it.
+     */
     flag(target: Target, flags: {
         mute?: boolean;
         mute_mentions?: boolean;
         pin?: boolean;
         archive?: boolean;
+        mute_until?: number;
+        mark_unread?: boolean;
     }): Promise<void>;
     /** Reports that the user is writing or has stopped. May be called at each key press. Has no effect without a connection. */
     typing(target: Target, on: boolean): Promise<void>;

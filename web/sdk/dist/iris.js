@@ -16,7 +16,8 @@ import { loadMachine } from './machine.js';
 import { Notices } from './notices.js';
 import { pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
-import { search } from './search.js';
+import { Quiet } from './quiet-hours.js';
+import { mentions, search } from './search.js';
 import { administrators } from './reports.js';
 import { Sends } from './sends.js';
 import { Tab } from './tabs.js';
@@ -34,6 +35,7 @@ export class Iris {
     files;
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     webhooks;
+    quietHours;
     /** News that needs no confirmation. Later releases add names. */
     notices = {
         /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -72,6 +74,7 @@ export class Iris {
         this.#emitter = new Emitter(options.stopOnError ? (error) => this.#fail(error) : undefined);
         this.groups = new Groups((event, command, fields) => this.#commands.ask(event, command, fields));
         this.webhooks = new Webhooks(this.#commands, this.#call, options.url);
+        this.quietHours = new Quiet(this.#commands);
         this.presence = new Presence((event, command, fields) => this.#commands.ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
         const encryption = options.encryption ?? (database.heritage.isPlain ? false : {});
         this.encryption = new Encryption((event, command, fields) => this.#commands.ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);
@@ -247,6 +250,10 @@ export class Iris {
     async *search(text, { place, limit = PAGE_ITEMS_MAX } = {}) {
         yield* search(this.#call, text, place, limit);
     }
+    /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
+    mentions(place) {
+        return mentions(this.#call, place);
+    }
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     async outbox() {
         return this.#sends.outbox();
@@ -307,7 +314,10 @@ export class Iris {
     async receipts(target, seq) {
         return this.#commands.ask('receipts', 'receipts', { ...withTarget(target), seq });
     }
-    /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
+    /**
+     * Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set.
+     * `mute_until` mutes until that time of the server. `mark_unread` stays until an application clears it.
+     */
     async flag(target, flags) {
         await this.#commands.ask('done', 'flag', { ...withTarget(target), ...flags });
     }

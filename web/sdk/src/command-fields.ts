@@ -3,6 +3,7 @@
 /** The commands of `docs/reference/chat-json.md`. */
 
 import type { Durability, FileInfo, Policy, Role } from './events.js';
+import type { QuietSpan, ZoneOffset } from './later-events.js';
 
 /** The fields of each command. The machine checks which of them go together. */
 export interface CommandFields {
@@ -33,9 +34,12 @@ export interface CommandFields {
     with?: string | undefined;
     group?: string | undefined;
     mute?: boolean | undefined;
+    /** Mutes until this time of the server. */
+    mute_until?: number | undefined;
     mute_mentions?: boolean | undefined;
     pin?: boolean | undefined;
     archive?: boolean | undefined;
+    mark_unread?: boolean | undefined;
   };
   typing: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; on: boolean };
   group_create: { name: string; description?: string | undefined; members?: Array<string> | undefined; policy?: Policy | Policy[] | undefined };
@@ -55,6 +59,7 @@ export interface CommandFields {
   blocked: Record<string, never>;
   presence: { users: Array<string>; group?: string | undefined; watch?: boolean | undefined };
   settings: { read_receipts?: boolean | undefined; last_seen?: 'everybody' | 'contacts' | 'nobody' | undefined; typing?: boolean | undefined };
+  quiet_hours: { spans?: Array<QuietSpan> | undefined; zone?: string | undefined; offsets?: Array<ZoneOffset> | undefined; paused_until?: number | undefined };
   devices: Record<string, never>;
   device_rename: { device: string; name: string };
   device_revoke: { device: string };
@@ -115,6 +120,7 @@ export interface CommandFields {
     text: string;
     limit?: number | undefined;
   };
+  mentions: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; limit?: number | undefined };
   chats: Record<string, never>;
   fetch_history: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined };
   webhooks: { group: string };

@@ -14,7 +14,7 @@ import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
 import { History } from './history.js';
 import type { Call, Calls } from './host.js';
-import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
+import type { ChatSummary, Hit, SearchBatch, TimelinePage } from './items.js';
 import { PAGE_ITEMS_MAX, WINDOW_ITEMS } from './limits.js';
 import type { Entry, PresenceState } from './events.js';
 import type { Load } from './later-events.js';
@@ -24,7 +24,8 @@ import { Notices, type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer, pointerOf } from './pointer.js';
 import { onReturn } from './returns.js';
-import { search } from './search.js';
+import { Quiet } from './quiet-hours.js';
+import { mentions, search } from './search.js';
 import { administrators } from './reports.js';
 import { Sends, type Sending } from './sends.js';
 import type { Database, Storage } from './storage.js';
@@ -58,6 +59,7 @@ export class Iris {
   readonly files: Files;
   /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
   readonly webhooks: Webhooks;
+  readonly quietHours: Quiet;
   /** News that needs no confirmation. Later releases add names. */
   readonly notices = {
     /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -102,6 +104,7 @@ export class Iris {
     this.#emitter = new Emitter(options.stopOnError ? (error) => this.#fail(error) : undefined);
     this.groups = new Groups((event, command, fields) => this.#commands.ask(event, command, fields));
     this.webhooks = new Webhooks(this.#commands, this.#call, options.url);
+    this.quietHours = new Quiet(this.#commands);
     this.presence = new Presence(
       (event, command, fields) => this.#commands.ask(event, command, fields),
       (users, group) => this.#presenceOf(users, group),
@@ -302,6 +305,11 @@ export class Iris {
     yield* search(this.#call, text, place, limit);
   }
 
+  /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
+  mentions(place?: With): Promise<Hit[]> {
+    return mentions(this.#call, place);
+  }
+
   /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
   async outbox(): Promise<Outgoing[]> {
     return this.#sends.outbox();
@@ -374,8 +382,11 @@ export class Iris {
     return this.#commands.ask('receipts', 'receipts', { ...withTarget(target), seq });
   }
 
-  /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
-  async flag(target: Target, flags: { mute?: boolean; mute_mentions?: boolean; pin?: boolean; archive?: boolean }): Promise<void> {
+  /**
+   * Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set.
+   * `mute_until` mutes until that time of the server. `mark_unread` stays until an application clears it.
+   */
+  async flag(target: Target, flags: { mute?: boolean; mute_mentions?: boolean; pin?: boolean; archive?: boolean; mute_until?: number; mark_unread?: boolean }): Promise<void> {
     await this.#commands.ask('done', 'flag', { ...withTarget(target), ...flags });
   }
 

@@ -25,6 +25,8 @@ export interface MessageItem extends ItemHead {
   text: string;
   pieces: Array<Piece>;
   mentions: Array<string>;
+  /** A piece mentions all members of the group. */
+  mentions_all?: true;
   reactions: Array<Reaction>;
   reply_to?: Quote;
   file?: FileInfo;
@@ -135,6 +137,8 @@ export interface Piece {
   quote?: true;
   /** The user whom `text` mentions. */
   mention?: string;
+  /** `text` is `@all`, and has notified all members of the group. */
+  mentions_all?: true;
   /** The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`. */
   link?: string;
 }

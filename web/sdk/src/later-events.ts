@@ -20,6 +20,7 @@ export interface LaterAnswers {
     /** The URL of a webhook that was just added. */
     url?: string;
   };
+  quiet_hours: QuietHours;
 }
 
 /** The notices of the machine, by name. */
@@ -75,6 +76,21 @@ export const MACHINE_NOTICES: readonly (keyof MachineNotices)[] = [
   'webhook_removed',
 ];
 
+/** A quiet time in each week. It ends on the next day unless `until` is later than `from`, so equal times mean 24 hours. */
+export interface QuietSpan {
+  /** The day on which it begins. */
+  day: 'monday' | 'tuesday' | 'wednesday' | 'thursday' | 'friday' | 'saturday' | 'sunday';
+  /** A time of day, such as `22:00`. */
+  from: string;
+  until: string;
+}
+
+/** The minutes by which a zone's time is ahead of UTC, from a time on. */
+export interface ZoneOffset {
+  since: number;
+  minutes: number;
+}
+
 /**
  * The server's overload level: 0 without overload and without a connection, and at most 5 so far. From 1, typing notices are
  * not sent. From 2, watched users are reported like those who show nothing, until the level falls.
@@ -83,6 +99,19 @@ export interface Load {
   level: number;
   /** True from level 4: answers and messages may take long, so tell the user. The client repeats all requests by itself. */
   busy: boolean;
+}
+
+/** The times at which the user gets no notification, not even for a mention. */
+export interface QuietHours {
+  spans: Array<QuietSpan>;
+  /** The name of the time zone in which the spans count, such as `Europe/Berlin`. It may be empty. */
+  zone: string;
+  /** The offsets of that zone, ascending by time. The first also holds before its time. */
+  offsets: Array<ZoneOffset>;
+  /** The server's time until which notifications are paused. Any past time means that they are not. */
+  paused_until: number;
+  /** The server's time of this answer. A device whose own clock is wrong can correct it by that. */
+  at: number;
 }
 
 /** An incoming webhook of a group. */

@@ -7,9 +7,19 @@ import { PAGE_ITEMS_MAX } from './limits.js';
 import { wellFormed } from './text.js';
 import type { With } from './types.js';
 
-export async function* search(call: Call, text: string, place: With | undefined, limit: number): AsyncGenerator<SearchBatch, void> {
+export function search(call: Call, text: string, place: With | undefined, limit: number): AsyncGenerator<SearchBatch, void> {
+  return batches(call, { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) });
+}
+
+export async function mentions(call: Call, place: With | undefined): Promise<Hit[]> {
+  const hits: Hit[] = [];
+  for await (const batch of batches(call, { ...(place && placeOf(place)), limit: PAGE_ITEMS_MAX })) hits.push(...batch.hits);
+  return hits.reverse();
+}
+
+/** Yields the answers to the command `search`, or without a text to `mentions`. */
+async function* batches(call: Call, fields: Record<string, unknown>): AsyncGenerator<SearchBatch, void> {
   const id = crypto.randomUUID();
-  const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) };
   const seen = new Set<string>();
   // A new leader begins the search again.
   const isNew = ({ conversation, item }: Hit): boolean => seen.size < seen.add(`${conversation} ${item.key}`).size;

@@ -55,7 +55,7 @@ export class Searches {
     // A tab that was closed has not ended its search.
     const [oldest] = this.#searches.keys();
     if (oldest !== undefined && this.#searches.size >= SEARCHES_MAX) this.end(oldest);
-    const search = { query: this.#command({ search: fields }), batches: [] };
+    const search = { query: this.#command('text' in fields ? { search: fields } : { mentions: fields }), batches: [] };
     this.#searches.set(id, search);
     return search;
   }

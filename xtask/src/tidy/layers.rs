@@ -15,6 +15,8 @@ const RELATED: &[(&str, &str)] = &[
     ("create_group", "change_group"),
     ("read_settings", "settings"),
     ("change_settings", "settings"),
+    ("read_quiet_hours", "quiet_hours"),
+    ("change_quiet_hours", "quiet_hours"),
     ("watch", "presence"),
     ("read_presence", "presence"),
     ("create_file", "files"),

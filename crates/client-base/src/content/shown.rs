@@ -7,7 +7,7 @@ use iris_types::{Body, BodyKind, Shown, Timestamp, UserId};
 use super::cbor::{NO_CAPTION, is_forwarded};
 use super::file::FileInfo;
 use super::model::{Content, Reference};
-use super::text::{member_named, mentions};
+use super::text::{is_all, member_named, mentions};
 
 /// All that a message of an event or of the history says beyond [`Body::as_text`].
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -19,6 +19,8 @@ pub struct Details {
     pub file: Option<FileInfo>,
     /// The names behind `@`. They need not be those of members, unlike the mentions of a timeline's item.
     pub mentions: Vec<UserId>,
+    /// `true` if the text has `@all`, and the server has let that notify all members of the group.
+    pub mentions_all: bool,
     /// `true` if the author has passed on somebody's text or file.
     pub forwarded: bool,
     /// `true` if the history has given a later version of the text.
@@ -34,8 +36,10 @@ impl Details {
         let content = content_of(body);
         let signed_end = content.as_ref().and_then(|content| content.signed_end(sent_at));
         let Some(Content::Message { text, reply_to, file, .. }) = content else { return Self::default() };
+        let mentions = spelled_mentions(&text, &body.attributes().mentions);
         Self {
-            mentions: spelled_mentions(&text, &body.attributes().mentions),
+            mentions_all: body.attributes().mentions_all && mentions.iter().any(is_all),
+            mentions,
             forwarded: is_forwarded(body),
             text,
             reply_to,

@@ -308,8 +308,9 @@ fn attributes_of(unsent: &Body) -> Attributes {
         Some(draft) => (draft.attributes.unwrap_or_default(), Vec::new()),
         None => {
             // An application may pass on a body that it has received. The attributes belong to that message.
-            let is_received = unsent.kind().is_local() || unsent.attributes().current_timer.is_some();
-            let given = if is_received { Attributes::new() } else { unsent.attributes().clone() };
+            let known = unsent.attributes();
+            let is_received = unsent.kind().is_local() || known.current_timer.is_some() || known.mentions_all;
+            let given = if is_received { Attributes::new() } else { known.clone() };
             (given, unsent.as_text().map(mentions).unwrap_or_default())
         }
     };

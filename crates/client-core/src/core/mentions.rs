@@ -2,7 +2,7 @@
 //!
 //! The members of a group are known from its keys. In a group without encryption, each name stays as it was typed.
 
-use iris_client_base::{member_named, mentioned, resolve_mentions};
+use iris_client_base::{is_all, member_named, mentioned, resolve_mentions};
 use iris_types::{Body, Target, UserId};
 
 use crate::{ClientCore, Item, ItemKind, TimelineNotice};
@@ -15,7 +15,10 @@ impl ClientCore {
         let Some(members) = (!typed.is_empty()).then(|| self.members(to)).flatten() else { return body };
         let mut attributes = body.attributes().clone();
         attributes.mentions.clear();
-        for member in typed.iter().filter_map(|name| member_named(name, &members)) {
+        // The server decides if `@all` reaches a group.
+        let is_group = matches!(to, Target::Group(_));
+        let meant = |name| member_named(name, &members).or((is_group && is_all(name)).then_some(name));
+        for member in typed.iter().filter_map(meant) {
             if !attributes.mentions.contains(member) {
                 attributes.mentions.push(member.clone());
             }

@@ -92,6 +92,9 @@ impl ClientCore {
             _ => return,
         };
         let name = MessageName { conversation, id, from: self.config.user.clone() };
+        if matches!(entry, Entry::OwnSent(sent) if sent.mentions_all) {
+            timeline.own_mention_of_all_arrived(name.clone(), seq, &mut self.outputs);
+        }
         timeline.own_entry_arrived(name, seq, expires_at, &mut self.outputs);
     }
 

@@ -114,6 +114,9 @@ impl PendingQuery {
             (QueryKind::Plain(_), Answer::Settings(settings)) => {
                 last(ClientEvent::Settings { query, settings })
             }
+            (QueryKind::Plain(_), Answer::QuietHours(hours, at)) => {
+                last(ClientEvent::QuietHours { query, hours, at })
+            }
             (QueryKind::Plain(_), Answer::Presence(items)) => last(ClientEvent::Presences { query, items }),
             (QueryKind::IdempotentChange { change: IdempotentChange::Create(_), .. }, Answer::Sent(sent)) => {
                 last(ClientEvent::GroupCreated { query, group: sent.conversation })

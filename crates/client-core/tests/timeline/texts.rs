@@ -1,9 +1,13 @@
 //! Mentions, forwarded messages, captions and reactions as all devices show them.
 
-use iris_client_core::{Anchor, Content, ContentError, Draft, FileSealer, MessageItem, Outcome, Reference};
+use iris_client_core::{
+    Anchor, Content, ContentError, Draft, FileSealer, MessageItem, Outcome, Reference, TimelineNotice,
+    TimelineQuery,
+};
+use iris_types::request::{MarkRead, Request};
 use iris_types::{Policy, Target};
 
-use super::whole_page;
+use super::{ask, lines, notices, whole_page};
 use crate::encryption::chat::{approved, create_group, to};
 use crate::encryption::content::{ALICE, BOB, details, last_attributes, send, world_with_timelines, write};
 use crate::world::{World, user};
@@ -18,16 +22,73 @@ fn only_members_are_mentioned_whatever_the_capitals() {
     let mut world = world_with_timelines(&["alice", "bob", "carol"]);
     let (_, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
     for (of_alice, of_bob) in [(group.clone(), group), (to("bob"), to("alice"))] {
-        write(&mut world, ALICE, &of_alice, "@Bob: @carol and @all at @5pm");
+        write(&mut world, ALICE, &of_alice, "@Bob: @carol and @here at @5pm");
         assert_eq!(last_attributes(&world).mentions, [user("bob")], "the server sees no other word");
         for (at, with) in [(ALICE, &of_alice), (BOB, &of_bob)] {
             let message = last_message(&mut world, at, with);
             let pieces =
                 Vec::from_iter(message.pieces.iter().map(|it| (it.text.as_str(), it.mention.clone())));
-            assert_eq!(pieces, [("@Bob", Some(user("bob"))), (": @carol and @all at @5pm", None)]);
+            assert_eq!(pieces, [("@Bob", Some(user("bob"))), (": @carol and @here at @5pm", None)]);
             assert_eq!(message.mentions, [user("bob")]);
         }
         assert!(details(&world, BOB).last().unwrap().mentions.contains(&user("bob")));
+    }
+}
+
+/// Returns the texts of the unread mentions of a device's user, the newest first.
+fn unread_mentions(world: &mut World, at: usize) -> Vec<String> {
+    world.calm();
+    ask(world, at, TimelineQuery::Mentions { with: None, limit: 9 });
+    let mut items = Vec::new();
+    for notice in notices(world, at) {
+        if let TimelineNotice::Found { batch, .. } = notice {
+            items.extend(batch.hits.iter().map(|hit| hit.item.clone()));
+        }
+    }
+    lines(&items)
+}
+
+#[test]
+fn unread_mentions_leave_out_own_read_deleted_and_blocked_ones() {
+    const CAROL: usize = 2;
+    let mut world = world_with_timelines(&["alice", "bob", "carol"]);
+    let (id, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol"]);
+    write(&mut world, ALICE, &group, "@bob read");
+    let up_to = world.server.seq_of(id, world.server.sends.last().unwrap().id);
+    assert_eq!(unread_mentions(&mut world, BOB), ["@bob read"]);
+    world.ask(BOB, Request::MarkRead(MarkRead { target: group.clone(), up_to }));
+
+    write(&mut world, BOB, &group, "@bob own");
+    write(&mut world, CAROL, &group, "@Bob of carol");
+    let deleted = write(&mut world, ALICE, &group, "@bob deleted");
+    send(&mut world, ALICE, &group, Draft::deletion(deleted).unwrap());
+    write(&mut world, ALICE, &group, "@carol only");
+    write(&mut world, ALICE, &group, "@all moved");
+    assert_eq!(unread_mentions(&mut world, BOB), ["@all moved", "@Bob of carol"]);
+
+    write(&mut world, CAROL, &to("bob"), "hello");
+    world.calm();
+    let pushes = world.server.flag_as_blocked(&user("bob"), &user("carol"));
+    world.push(&pushes);
+    assert_eq!(unread_mentions(&mut world, BOB), ["@all moved"]);
+}
+
+#[test]
+fn mention_of_all_is_shown_to_its_author_and_only_in_a_group() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let (_, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    for (of_alice, of_bob, is_mention) in [(group.clone(), group, true), (to("bob"), to("alice"), false)] {
+        write(&mut world, ALICE, &of_alice, "@all moved");
+        for (at, with) in [(ALICE, &of_alice), (BOB, &of_bob)] {
+            let message = last_message(&mut world, at, with);
+            assert_eq!(
+                [message.mentions_all, message.pieces[0].mentions_all],
+                [is_mention; 2],
+                "device {at}"
+            );
+            assert!(message.mentions.is_empty());
+        }
+        assert_eq!(details(&world, BOB).last().unwrap().mentions_all, is_mention);
     }
 }
 

@@ -1,8 +1,9 @@
 //! Attributes at the simple server. It removes messages for everybody who asks, and sets no `expires_at`.
+//! Each member may mention all.
 
 use std::sync::Arc;
 
-use iris_types::{Attributes, Body, ConversationId, InboxItem, MessageId, Seq};
+use iris_types::{Attributes, Body, ConversationId, InboxItem, MENTION_OF_ALL, MessageId, Seq};
 
 use super::Server;
 
@@ -18,7 +19,9 @@ impl Server {
                 self.replace(conversation, removed.seq, Body::to_stub);
             }
         }
-        body.clone()
+        let mut attributes = body.attributes().clone();
+        attributes.mentions_all = attributes.mentions.iter().any(|name| name.as_str() == MENTION_OF_ALL);
+        body.clone().with_attributes(attributes)
     }
 
     /// Returns `true` if the history has more than a stub of a message.

@@ -229,7 +229,9 @@ impl Server {
         }
         let sent = Sent { id, conversation, seq, sent_at, offset: None, durability: Durability::Quorum };
         self.dedup.insert((conversation, from.clone(), id), (sent, send.body.clone()));
-        (Sent { offset: offset.filter(|_| !self.hides_offsets), ..sent }, pushes)
+        // Only the entry tells the author that a message mentions all members.
+        let replaces_entry = !self.hides_offsets && !body.attributes().mentions_all;
+        (Sent { offset: offset.filter(|_| replaces_entry), ..sent }, pushes)
     }
 
     /// Appends texts to a direct conversation, as if they had left the inboxes long ago.

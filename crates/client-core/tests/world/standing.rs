@@ -31,6 +31,15 @@ impl Server {
         ConversationState { conversation, read, unread, flags, at: self.now }
     }
 
+    /// Gives the user's direct conversation with `other` the flag of a block, and returns the entry that tells of it.
+    pub(crate) fn flag_as_blocked(&mut self, user: &UserId, other: &UserId) -> Pushes {
+        let conversation = ConversationId::direct(user, other);
+        self.received.states.entry((user.clone(), conversation)).or_default().1 = Flags::BLOCKED;
+        let mut pushes = Pushes::new();
+        self.tell_state(user, conversation, &mut pushes);
+        pushes
+    }
+
     pub(super) fn stand(&mut self, user: &UserId, request: Request, pushes: &mut Pushes) -> Answer {
         match request {
             Request::MarkRead(mark) => self.mark(user, mark, pushes),
@@ -51,6 +60,10 @@ impl Server {
                 let item = InboxItem::Settings(*settings, self.now);
                 self.append(user, item, pushes);
                 Answer::Done
+            }
+            Request::ReadQuietHours => Answer::QuietHours(Box::default(), self.now),
+            Request::ChangeQuietHours(change) => {
+                Answer::QuietHours(Box::new(iris_types::QuietHours::default().changed(*change)), self.now)
             }
             Request::Watch(items) => {
                 self.received.watched.push(items);

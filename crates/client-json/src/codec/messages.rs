@@ -146,6 +146,7 @@ impl EventCodec {
             reply_to,
             file: details.file.as_ref().map(|file| Box::new(file.into())),
             mentions: details.mentions.iter().map(ToString::to_string).collect(),
+            mentions_all: details.mentions_all,
             forwarded: details.forwarded,
             edited: details.edited,
             expires_at: details.expires_at.map(|at| at.0),

@@ -91,6 +91,10 @@ pub struct Message {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(type = "Array<string>"))]
     pub mentions: Vec<String>,
+    /// `true` if the text has `@all`, and that has notified all members of the group.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
+    pub mentions_all: bool,
     /// `true` if the author has passed on somebody's text or file.
     #[serde(default, skip_serializing_if = "is_false")]
     #[cfg_attr(test, ts(type = "true"))]
@@ -277,6 +281,14 @@ pub struct FlagFields {
     #[serde(default, skip_serializing_if = "is_false")]
     #[cfg_attr(test, ts(type = "true"))]
     pub mentions_muted: bool,
+    /// The server's time at which `muted` ends. No event tells that it has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub muted_until: Option<u64>,
+    /// `true` if the user has marked the conversation as unread.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
+    pub marked_unread: bool,
 }
 
 /// Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read.

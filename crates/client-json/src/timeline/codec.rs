@@ -151,6 +151,7 @@ fn message_kind(message: &MessageItem) -> items::ItemKind {
         text: message.text.clone(),
         pieces: pieces(&message.pieces),
         mentions: names(&message.mentions),
+        mentions_all: message.mentions_all,
         reactions: message.reactions.iter().map(Into::into).collect(),
         reply_to: message.reply_to.as_ref().map(|quote| Box::new(quote.into())),
         file: message.file.as_ref().map(file_fields),
@@ -203,6 +204,7 @@ impl From<&Piece> for items::Piece {
             language: piece.language.clone(),
             quote: piece.quote,
             mention: piece.mention.as_ref().map(ToString::to_string),
+            mentions_all: piece.mentions_all,
             link: piece.link.clone(),
         }
     }

@@ -54,7 +54,16 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         "timeline" => |fields| {
             Ok(Command::Timeline { place: fields.place()?, at: fields.anchor()?, limit: fields.limit()? })
         },
-        "search" => search,
+        "search" => |fields| {
+            Ok(Command::Search {
+                place: fields.optional_place()?,
+                text: fields.required("text")?,
+                limit: fields.limit()?,
+            })
+        },
+        "mentions" => {
+            |fields| Ok(Command::Mentions { place: fields.optional_place()?, limit: fields.limit()? })
+        }
         "chats" => |_| Ok(Command::Chats),
         "fetch_history" => |fields| Ok(Command::FetchHistory(fields.place()?)),
         "download" => |fields| {
@@ -77,12 +86,6 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         Some(unknown) => Err(BadCommand::Fields(format!("unknown field `{unknown}`"))),
         None => Ok(command),
     }
-}
-
-fn search(fields: &mut Fields) -> Result<Command, BadCommand> {
-    let has_place = ["conversation", "with", "group"].iter().any(|name| fields.0.contains_key(*name));
-    let place = if has_place { Some(fields.place()?) } else { None };
-    Ok(Command::Search { place, text: fields.required("text")?, limit: fields.limit()? })
 }
 
 /// Returns the command for a `send` that is a reply, is forwarded or has a file. `send` makes it from a body that is complete.
@@ -146,6 +149,11 @@ impl Fields {
 
     fn place(&mut self) -> Result<Place, BadCommand> {
         place(self.optional("conversation")?, self.optional("with")?, self.optional("group")?)
+    }
+
+    fn optional_place(&mut self) -> Result<Option<Place>, BadCommand> {
+        let has_place = ["conversation", "with", "group"].iter().any(|name| self.0.contains_key(*name));
+        has_place.then(|| self.place()).transpose()
     }
 
     fn message(&mut self) -> Result<Reference, BadCommand> {

@@ -61,6 +61,10 @@ pub enum ItemKind {
         text: String,
         pieces: Vec<Piece>,
         mentions: Vec<String>,
+        /// A piece mentions all members of the group.
+        #[serde(skip_serializing_if = "is_false")]
+        #[cfg_attr(test, ts(optional, type = "true"))]
+        mentions_all: bool,
         reactions: Vec<Reaction>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(test, ts(optional))]
@@ -166,6 +170,10 @@ pub struct Piece {
     /// The user whom `text` mentions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mention: Option<String>,
+    /// `text` is `@all`, and has notified all members of the group.
+    #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(optional, type = "true"))]
+    pub mentions_all: bool,
     /// The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,

@@ -43,6 +43,10 @@ enum ReadByField {
         #[ts(optional)]
         limit: Option<usize>,
     },
+    Mentions {
+        #[ts(optional)]
+        limit: Option<usize>,
+    },
     Download {
         message: Pointer,
         path: String,
@@ -64,7 +68,8 @@ enum ReadByField {
 }
 
 /// Those of [`ReadByField`] that also have the fields which name a conversation.
-const WITH_PLACE: &[&str] = &["edit", "react", "delete", "timer", "timeline", "search", "download"];
+const WITH_PLACE: &[&str] =
+    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "download"];
 
 pub(super) fn declaration() -> String {
     let commands = String::from_iter(NAMES.map(|name| format!("{name}: unknown,")));
@@ -105,6 +110,7 @@ fn fields_of(command: &str) -> Object {
         "block" | "unblock" | "contact" | "contact_accept" => Object::of::<fields::User>(),
         "presence" => Object::of::<fields::Presence>(),
         "settings" => Object::of::<fields::Settings>(),
+        "quiet_hours" => Object::of::<crate::quiet_hours::Change>(),
         "device_rename" => Object::of::<fields::Rename>(),
         "device_revoke" | "device_refuse" => Object::of::<fields::OneDevice>(),
         "send_again" | "discard_lost" => Object::of::<fields::OneLost>(),

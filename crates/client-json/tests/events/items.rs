@@ -77,6 +77,7 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     piece.quote = true;
     piece.language = Some("c".to_owned());
     piece.mention = Some(user("eve"));
+    piece.mentions_all = true;
     piece.link = Some("mailto:a@b.cd".to_owned());
     let mut quote = Quote::missing(user("eve"), Some(id()));
     quote.key = Some("q".to_owned());
@@ -87,6 +88,7 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     let mut message = MessageItem::default();
     message.pieces = vec![piece];
     message.mentions = vec![user("eve")];
+    message.mentions_all = true;
     message.reactions = vec![Reaction::new("x".to_owned(), vec![user("eve")])];
     message.reply_to = Some(quote);
     message.is_edited = true;
@@ -102,11 +104,11 @@ fn optional_fields_of_a_message_are_written_if_they_are_set() {
     item.expires_at = Some(Timestamp(4));
     let expected = json!({
         "seq": 2, "id": id().to_string(), "outbox_number": 3, "sending": "queued", "encrypted": true, "doubtful": true,
-        "expires_at": 4, "type": "message", "text": "", "mentions": ["eve"], "edited": true,
+        "expires_at": 4, "type": "message", "text": "", "mentions": ["eve"], "mentions_all": true, "edited": true,
         "reactions": [{"emoji": "x", "users": ["eve"]}], "doubt": "edit", "earlier_text": "before",
         "pieces": [{
             "text": "", "bold": true, "italic": true, "strike": true, "code": true, "block": true, "quote": true,
-            "language": "c", "mention": "eve", "link": "mailto:a@b.cd",
+            "language": "c", "mention": "eve", "mentions_all": true, "link": "mailto:a@b.cd",
         }],
         "reply_to": {
             "from": "eve", "id": id().to_string(), "key": "q", "state": "shown", "text": "", "pieces": [{"text": ""}],

@@ -46,10 +46,13 @@ pub(crate) fn stored_messages() -> (InboxMessage, InboxMessage) {
 
 /// Returns events with the fields that a plain text and released flags lack.
 pub(crate) fn client_events() -> Vec<ClientEvent> {
-    let forwarded = Draft { is_forwarded: true, ..Draft::new(reply("@alice")) };
+    let forwarded = Draft { is_forwarded: true, ..Draft::new(reply("@alice @all")) };
     let shown = Shown::new(forwarded.to_plaintext().into(), true);
-    let message = message(Body::new(BodyKind::DECRYPTED_TEXT, "@alice".into()).unwrap().with_shown(shown));
-    let flags = Flags::MENTIONS_MUTED;
+    let mut attributes = Attributes::new();
+    attributes.mentions_all = true;
+    let text = Body::new(BodyKind::DECRYPTED_TEXT, "@alice @all".into()).unwrap();
+    let message = message(text.with_shown(shown).with_attributes(attributes));
+    let flags = Flags::MENTIONS_MUTED.changed(Flags::MARKED_UNREAD, Flags::MARKED_UNREAD).muted_until(AT);
     let state = ConversationState { conversation: GROUP, read: Seq(2), unread: 1, flags, at: AT };
     let is_list = |event: &ClientEvent| matches!(event, ClientEvent::Conversations { .. });
     let mut list = crate::samples::client_events().into_iter().find(is_list).unwrap();

@@ -11,7 +11,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 56] = [
+const EACH: [&str; 58] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -36,6 +36,7 @@ const EACH: [&str; 56] = [
     r#"{"blocked":{}}"#,
     r#"{"presence":{"users":["bob"],"watch":true}}"#,
     r#"{"settings":{"last_seen":"nobody"}}"#,
+    r#"{"quiet_hours":{"paused_until":0}}"#,
     r#"{"devices":{}}"#,
     r#"{"device_rename":{"device":"phone","name":"Phone"}}"#,
     r#"{"device_revoke":{"device":"phone"}}"#,
@@ -64,6 +65,7 @@ const EACH: [&str; 56] = [
     r#"{"timer":{"with":"bob","seconds":3600}}"#,
     r#"{"timeline":{"with":"bob","limit":20}}"#,
     r#"{"search":{"text":"tea"}}"#,
+    r#"{"mentions":{"with":"bob"}}"#,
     r#"{"chats":{}}"#,
     r#"{"fetch_history":{"group":"G"}}"#,
     r#"{"webhooks":{"group":"G"}}"#,

@@ -21,6 +21,7 @@ impl Event {
             | Self::Roster { query, .. }
             | Self::Receipts { query, .. }
             | Self::Settings { query, .. }
+            | Self::QuietHours { query, .. }
             | Self::Presences { query, .. }
             | Self::Hooks { query, .. }
             | Self::EncryptionSummary { query, .. }

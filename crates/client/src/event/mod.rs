@@ -210,6 +210,10 @@ pub enum Event {
     /// Answer to a query for the user's privacy settings.
     #[non_exhaustive]
     Settings { query: QueryNumber, settings: Settings },
+    /// Answer to [`crate::Client::quiet_hours`] and [`crate::Client::change_quiet_hours`]. `at` is the server's time, by which
+    /// they and the ends of mutes count.
+    #[non_exhaustive]
+    QuietHours { query: QueryNumber, hours: Box<crate::QuietHours>, at: Timestamp },
     /// Answer to a query for the presence of users, in the requested order.
     #[non_exhaustive]
     Presences { query: QueryNumber, items: Vec<Presence> },

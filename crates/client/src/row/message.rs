@@ -9,13 +9,14 @@ use super::fields::{Reader, put_optional, put_peer, put_target, put_text};
 
 const RECEIVED: u8 = 1;
 const OWN: u8 = 2;
-/// A received message whose event needs its attributes: it has a structure or an end. Length (2 bytes) and attributes come before the fields of [`RECEIVED`].
+/// A received message whose event needs its attributes: it has a structure or an end, or mentions all members.
+/// Length (2 bytes) and attributes come before the fields of [`RECEIVED`].
 const WITH_ATTRIBUTES: u8 = 3;
 
 pub(crate) fn encode_message(message: &InboxMessage) -> Vec<u8> {
     let mut row = Vec::with_capacity(64 + message.body.bytes().len());
     let attributes = message.body.attributes();
-    if attributes.structure.is_some() || attributes.expires_at.is_some() {
+    if attributes.structure.is_some() || attributes.expires_at.is_some() || attributes.mentions_all {
         let attributes = attributes.encode();
         row.push(WITH_ATTRIBUTES);
         // They have come in one frame, whose length has 16 bits, too.

@@ -101,12 +101,15 @@ fn put_item(row: &mut Vec<u8>, item: &InboxItem) {
             row.extend(receipt.at.0.to_be_bytes());
         }
         InboxItem::State(state) => {
-            row.push(5);
+            row.push(if state.flags.mute_end().is_some() { 10 } else { 5 });
             row.extend(state.conversation.0);
             row.extend(state.read.0.to_be_bytes());
             row.extend(state.unread.to_be_bytes());
             row.push(state.flags.bits());
             row.extend(state.at.0.to_be_bytes());
+            if let Some(end) = state.flags.mute_end() {
+                row.extend(end.0.to_be_bytes());
+            }
         }
         InboxItem::Settings(settings, at) => {
             row.push(6);
@@ -123,6 +126,16 @@ fn put_item(row: &mut Vec<u8>, item: &InboxItem) {
 fn put_marks(row: &mut Vec<u8>, marks: ReceiptMarkers) {
     row.extend(marks.delivered.0.to_be_bytes());
     row.extend(marks.read.0.to_be_bytes());
+}
+
+fn state(row: &mut Reader<'_>) -> Option<ConversationState> {
+    Some(ConversationState {
+        conversation: row.conversation()?,
+        read: row.seq()?,
+        unread: row.u64()?,
+        flags: Flags::from_bits(row.byte()?)?,
+        at: row.time()?,
+    })
 }
 
 fn item(kind: u8, row: &mut Reader<'_>) -> Option<InboxItem> {
@@ -142,13 +155,11 @@ fn item(kind: u8, row: &mut Reader<'_>) -> Option<InboxItem> {
             all_members: marks(row)?,
             at: row.time()?,
         }),
-        5 => InboxItem::State(ConversationState {
-            conversation: row.conversation()?,
-            read: row.seq()?,
-            unread: row.u64()?,
-            flags: Flags::from_bits(row.byte()?)?,
-            at: row.time()?,
-        }),
+        5 => InboxItem::State(state(row)?),
+        10 => {
+            let state = state(row)?;
+            InboxItem::State(ConversationState { flags: state.flags.muted_until(row.time()?), ..state })
+        }
         6 => {
             let settings = Settings {
                 read_receipts: row.flag()?,

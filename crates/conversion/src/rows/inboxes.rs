@@ -62,7 +62,7 @@ pub(super) fn read_item(mut reader: Reader, owner: &UserId, kinds: &Kinds) -> Re
             flags: Flags::from_bits(reader.u8()?).ok_or(reader.malformed())?,
             at: Timestamp(reader.u64()?),
         }),
-        6 => InboxItem::Settings(settings::decode(reader.bytes(3)?)?, Timestamp(reader.u64()?)),
+        6 => InboxItem::Settings(settings::decode(reader.bytes(3)?)?.0, Timestamp(reader.u64()?)),
         _ => return Err(reader.malformed()),
     };
     reader.end()?;

@@ -21,7 +21,7 @@ pub(super) fn convert(
     let (new_key, new_value) = match letter {
         b'o' => (rows::last_offset_key(user), rows::offset_value(Offset(value.u64()?))),
         b't' => (rows::trimmed_key(user.as_bytes()), rows::offset_value(Offset(value.u64()?))),
-        b'e' => (rows::settings_key(user), settings::encode(settings::decode(value.rest())?)),
+        b'e' => (rows::settings_key(user), settings::encode(settings::decode(value.rest())?.0, None)),
         b'v' => (rows::revoked_devices_key(user), read_revoked_devices(&mut value)?.encode()),
         b'd' => {
             let devices = read_devices(&mut value)?;

@@ -33,6 +33,8 @@ struct Message {
     reply_to: Option<MessageReference>,
     file: Option<FileInfo>,
     mentions: Option<Vec<String>>,
+    /// The text has `@all`, and that has notified all members of the group.
+    mentions_all: Option<bool>,
     forwarded: Option<bool>,
     edited: Option<bool>,
     /// The time at which the message disappears.
@@ -279,6 +281,8 @@ pub(super) struct Conversation {
     archived: bool,
     blocked: bool,
     mentions_muted: Option<bool>,
+    muted_until: Option<u64>,
+    marked_unread: Option<bool>,
     last: LastMessage,
 }
 

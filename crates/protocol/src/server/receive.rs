@@ -133,7 +133,9 @@ impl FrameHandler<'_> {
                 self.submit(connection, id, request);
             }
             // The core may still be of a release that does not know the request.
-            Request::ListBlocked(_) if !connection.config.capabilities.contains(Capabilities::FORMAT_3) => {
+            _ if is_of_format_3(&request)
+                && !connection.config.capabilities.contains(Capabilities::FORMAT_3) =>
+            {
                 refuse(connection, id, ErrorCode::UnknownOpcode);
             }
             Request::SendMessage(send)
@@ -231,6 +233,14 @@ impl FrameHandler<'_> {
             let request = Request::Acknowledge { up_to };
             self.events.push(ServerEvent::Request { id: ACKNOWLEDGE_REQUEST, request });
         }
+    }
+}
+
+const fn is_of_format_3(request: &Request) -> bool {
+    match request {
+        Request::ListBlocked(_) | Request::ReadQuietHours | Request::ChangeQuietHours(_) => true,
+        Request::SetFlags(set) => set.mask.is_later() || set.values.is_later(),
+        _ => false,
     }
 }
 

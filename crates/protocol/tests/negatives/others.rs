@@ -114,8 +114,8 @@ fn invalid_field_about_others_refuses_only_its_request() {
     refuses(&with_bytes(receipts, 17, b"b b"), ErrorCode::InvalidName);
     refuses(&with_bytes(receipts, 20, &[0, 0]), ErrorCode::BadFrame);
     refuses(&with_bytes(flags, 5, b"b b"), ErrorCode::InvalidName);
-    // Blocking has a request of its own, and the next bits have no meaning yet.
-    for bit in [8, 32, 0x80] {
+    // Blocking has a request of its own, 64 needs the end of a mute, and the next bit has no meaning yet.
+    for bit in [8, 64, 0x80] {
         refuses(&with_bytes(flags, 8, &[bit]), ErrorCode::BadFrame);
         refuses(&with_bytes(flags, 9, &[bit]), ErrorCode::BadFrame);
     }

@@ -53,7 +53,7 @@ fn client() -> [(ClientFrame, Value); 4] {
 }
 
 /// Returns frames of a server, each with its attributes as JSON.
-fn server() -> [(ServerFrame, Value); 4] {
+fn server() -> [(ServerFrame, Value); 5] {
     let expiring = with(text("hello"), |attributes| attributes.expires_at = Some(END));
     let own = OwnSent {
         offset: Offset(19),
@@ -62,6 +62,7 @@ fn server() -> [(ServerFrame, Value); 4] {
         id: id(19),
         sent_at: Timestamp(START),
         expires_at: Some(END),
+        mentions_all: false,
         body_hash: None,
     };
     let body =
@@ -77,6 +78,10 @@ fn server() -> [(ServerFrame, Value); 4] {
         (
             ServerFrame::Entry(Entry::OwnSent(OwnSent { body_hash: Some([7; 8]), ..own })),
             json!({"body_hash": "0707070707070707", "expires_at": END.0}),
+        ),
+        (
+            ServerFrame::Entry(Entry::OwnSent(OwnSent { expires_at: None, mentions_all: true, ..own })),
+            json!({"mentions_all": true}),
         ),
     ]
 }
@@ -133,5 +138,44 @@ fn stub_is_refused_unless_it_is_exactly_a_statement() {
         let (opcode, payload) = single(&bytes);
         let error = format!("{:?}", ClientFrame::decode(opcode, payload).unwrap_err());
         assert!(error.contains("InvalidBody"), "{error}");
+    }
+}
+
+#[test]
+fn end_of_a_mute_is_a_tagged_field_of_the_request_the_entry_and_the_list() {
+    use iris_types::request::{Answer, ConversationPage, SetFlags};
+    use iris_types::{ConversationState, Flags, InboxEntry, InboxItem};
+
+    let flags = Flags::MARKED_UNREAD.muted_until(Timestamp(0x03e8));
+    let set = request(
+        1,
+        Request::SetFlags(SetFlags { target: user("bob").into(), mask: Flags::MUTED, values: flags }),
+    );
+    let mut bytes = Vec::new();
+    set.encode(&mut bytes).unwrap();
+    assert!(hex(&bytes).ends_with("016101000800000000000003e8"), "{}", hex(&bytes));
+    let (opcode, payload) = single(&bytes);
+    assert_eq!(ClientFrame::decode(opcode, payload), Ok(set));
+    assert!(
+        ClientFrame::decode(opcode, &payload[..payload.len() - 11]).is_err(),
+        "the announced end is missing"
+    );
+
+    let state = ConversationState { conversation: conversation(), read: Seq(1), unread: 0, flags, at: END };
+    let entry = Entry::Whole(InboxEntry { offset: Offset(1), item: InboxItem::State(state) });
+    let mut items = super::frames::summaries();
+    items[1].flags = flags;
+    for (frame, end) in [
+        (ServerFrame::Entry(entry), "01000800000000000003e8"),
+        (
+            ServerFrame::Answer(RequestId(1), Answer::Conversations(ConversationPage { items, more: false })),
+            "01000a000100000000000003e8",
+        ),
+    ] {
+        let mut bytes = Vec::new();
+        frame.encode(&mut bytes).unwrap();
+        assert!(hex(&bytes).ends_with(end), "{}", hex(&bytes));
+        let (opcode, payload) = single(&bytes);
+        assert_eq!(ServerFrame::decode(opcode, payload), Ok(frame));
     }
 }

@@ -126,6 +126,14 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
         Request::BlockUser(block) => ("BlockUser", json!({"user": block.user.as_str(), "on": block.on})),
         Request::ReadSettings => ("ReadSettings", json!({})),
         Request::ChangeSettings(change) => ("ChangeSettings", settings_change_to_json(*change)),
+        Request::ReadQuietHours => ("ReadQuietHours", json!({})),
+        Request::ChangeQuietHours(change) => {
+            let schedule = change.schedule.as_ref().map(super::quiet_fields::schedule_to_json);
+            (
+                "ChangeQuietHours",
+                json!({"paused_until": change.paused_until.map(|end| end.0), "schedule": schedule}),
+            )
+        }
         Request::Watch(users) => ("Watch", json!({"items": watched_to_json(users)})),
         Request::ReadPresence(users) => ("ReadPresence", json!({"items": watched_to_json(users)})),
         Request::Typing { target, on } => ("Typing", json!({"target": target_to_json(target), "on": on})),
@@ -240,6 +248,10 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
         "BlockUser" => Request::BlockUser(BlockUser { user: fields.user("user"), on: fields.flag("on") }),
         "ReadSettings" => Request::ReadSettings,
         "ChangeSettings" => Request::ChangeSettings(settings_change_from_json(fields)),
+        "ReadQuietHours" => Request::ReadQuietHours,
+        "ChangeQuietHours" => {
+            Request::ChangeQuietHours(Box::new(super::quiet_fields::change_from_json(fields.0)))
+        }
         "Watch" => Request::Watch(watched_from_json(fields)),
         "ReadPresence" => Request::ReadPresence(watched_from_json(fields)),
         "Typing" => Request::Typing { target: fields.target("target"), on: fields.flag("on") },

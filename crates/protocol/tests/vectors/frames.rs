@@ -174,6 +174,7 @@ fn own(offset: u64) -> Entry {
         id: id(offset as u8),
         sent_at: Timestamp(START + 3_000),
         expires_at: None,
+        mentions_all: false,
         body_hash: None,
     })
 }
@@ -302,7 +303,7 @@ fn conversations(id: u32, items: Vec<ConversationSummary>, more: bool) -> Server
     answer(id, Answer::Conversations(ConversationPage { items, more }))
 }
 
-fn summaries() -> Vec<ConversationSummary> {
+pub(super) fn summaries() -> Vec<ConversationSummary> {
     let summary = |conversation, with, standing, flags, last: &Body| ConversationSummary {
         conversation,
         with,

@@ -57,6 +57,7 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
                 id: *id,
                 sent_at: *sent_at,
                 expires_at: None,
+                mentions_all: false,
                 body_hash: None,
             };
             ("QueuedSent", own_to_json(&own))
@@ -296,6 +297,7 @@ fn own_from_json(fields: &Fields<'_>) -> OwnSent {
         id: fields.id("id"),
         sent_at: Timestamp(fields.u64("sent_at")),
         expires_at: None,
+        mentions_all: false,
         body_hash: None,
     }
 }
@@ -418,7 +420,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    fn at_time(&self) -> Timestamp {
+    pub(crate) fn at_time(&self) -> Timestamp {
         Timestamp(self.u64("at"))
     }
 

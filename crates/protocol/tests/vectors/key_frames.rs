@@ -14,7 +14,7 @@ use iris_types::keys::{
 };
 use iris_types::request::AnswerKind;
 use iris_types::request::{Answer, Request};
-use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, Timestamp};
+use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, QuietHours, Timestamp};
 
 use super::frames::{START, answer, group, request, user};
 
@@ -36,6 +36,8 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
     let last = Request::samples().into_iter().filter(is_last);
     let blocked = iris_types::request::ListConversations { after: None, limit: 100 };
     let last = last.chain([Request::ListBlocked(blocked)]);
+    let is_about_quiet_hours = |sample: &Request| sample.properties().answer == AnswerKind::QuietHours;
+    let last = last.chain(Request::samples().into_iter().filter(is_about_quiet_hours));
     (70..).zip(keys.chain(last)).map(|(id, asked)| request(id, asked))
 }
 
@@ -65,6 +67,7 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
             generation: 2,
             ..tagged_device_lists()[0].clone()
         })),
+        Answer::QuietHours(Box::new(quiet_hours()), Timestamp(START)),
     ]));
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {
@@ -74,6 +77,14 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         });
     let batch = ServerFrame::Batch(notices.clone().map(BatchItem::Entry).to_vec());
     answers.map(|(id, given)| answer(id, given)).chain(notices.map(ServerFrame::Entry)).chain([batch])
+}
+
+fn quiet_hours() -> QuietHours {
+    let change = Request::samples().into_iter().find_map(|sample| match sample {
+        Request::ChangeQuietHours(change) => Some(*change),
+        _ => None,
+    });
+    QuietHours::default().changed(change.unwrap())
 }
 
 /// Returns pages of device lists that have each tagged field.

@@ -13,6 +13,7 @@ mod group_frames;
 mod items;
 mod key_fields;
 mod key_frames;
+mod quiet_fields;
 mod server_fields;
 
 use std::collections::BTreeSet;

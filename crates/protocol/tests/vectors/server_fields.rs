@@ -191,6 +191,10 @@ fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
                 }),
             )
         }
+        Answer::QuietHours(hours, at) => {
+            let schedule = super::quiet_fields::schedule_to_json(&hours.schedule);
+            ("QuietHours", json!({"at": at.0, "paused_until": hours.paused_until.0, "schedule": schedule}))
+        }
         Answer::Settings(settings) => ("Settings", settings_to_json(*settings)),
         Answer::Presence(items) => {
             ("Presences", json!({"items": items.iter().map(presence_to_json).collect::<Vec<_>>()}))
@@ -243,10 +247,9 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
             opcode: fields.0["opcode"].as_u64().map(|opcode| opcode as u8),
         }),
         "Sent" | "Accepted" | "Queued" | "Conversations" | "Devices" | "Done" | "Group" | "Roster"
-        | "Receipts" | "Settings" | "Presences" | "KeyLog" | "KeyEventBytes" | "DeviceList"
-        | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket" | "Hooks" => {
-            ServerFrame::Answer(fields.request(), answer_from_json(name, &fields))
-        }
+        | "Receipts" | "Settings" | "QuietHours" | "Presences" | "KeyLog" | "KeyEventBytes"
+        | "DeviceList" | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket"
+        | "Hooks" => ServerFrame::Answer(fields.request(), answer_from_json(name, &fields)),
         "Gap" => ServerFrame::Gap(Gap { first: fields.offset("first"), last: fields.offset("last") }),
         "PageEnd" => ServerFrame::PageEnd(PageEnd {
             request: fields.request(),
@@ -335,6 +338,11 @@ fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
             recipients: fields.list("items").map(|item| (item.user("user"), item.marks())).collect(),
             more: fields.flag("more"),
         }),
+        "QuietHours" => {
+            let hours =
+                iris_types::QuietHours::default().changed(super::quiet_fields::change_from_json(fields.0));
+            Answer::QuietHours(Box::new(hours), fields.at_time())
+        }
         "Settings" => Answer::Settings(fields.settings()),
         "Presences" => Answer::Presence(fields.list("items").map(|item| presence_from_json(&item)).collect()),
         "Hooks" => {

@@ -11,10 +11,12 @@ mod losses;
 mod messages;
 mod names;
 mod presence;
+mod quiet;
 mod reports;
 mod sending;
 mod timeline;
 mod transfers;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +30,7 @@ use iris_types::Change;
 use iris_types::request::{MarkRead, Request};
 
 use self::encryption::EncryptionState;
+use self::quiet::Quiet;
 use super::calendar::Calendar;
 use super::compose::Compose;
 use super::effect::{Effect, Outgoing, Purpose};
@@ -69,6 +72,7 @@ pub(super) struct App {
     /// `true` while the server is so overloaded that the user has to wait.
     pub(super) is_server_busy: bool,
     pub(super) settings: Settings,
+    quiet: Quiet,
     pub(super) encryption: EncryptionState,
     pub(super) presence: BTreeMap<UserId, PresenceState>,
     pub(super) bots: BTreeSet<UserId>,
@@ -162,6 +166,7 @@ impl App {
             link: Link::Connecting,
             is_server_busy: false,
             settings: Settings::default(),
+            quiet: Quiet::default(),
             encryption: EncryptionState::default(),
             presence: BTreeMap::new(),
             bots: BTreeSet::new(),
@@ -233,7 +238,8 @@ impl App {
 
     /// Returns the number of unread messages in conversations that are not muted.
     pub(super) fn unread(&self) -> u64 {
-        let counted = self.threads.values().filter(|thread| !thread.flags.has(Flags::MUTED));
+        let counted =
+            self.threads.values().filter(|thread| !thread.flags.at(self.server_time()).has(Flags::MUTED));
         counted.map(|thread| thread.unread).sum()
     }
 
@@ -277,7 +283,10 @@ impl App {
                     self.ask(Query::Blocked, Purpose::Quiet);
                 }
             }
-            ClientEvent::SettingsChanged { settings, .. } => self.settings = settings,
+            ClientEvent::SettingsChanged { settings, .. } => {
+                self.settings = settings;
+                self.ask(Request::ReadQuietHours, Purpose::Quiet);
+            }
             ClientEvent::Presence(presence) => drop(self.presence.insert(presence.user, presence.state)),
             ClientEvent::Typing(typing) => self.typing(typing),
             ClientEvent::Encryption(event) => self.encryption_event(event),
@@ -302,6 +311,7 @@ impl App {
         self.ask(Query::Conversations(iris_client::ConversationsQuery::default()), Purpose::List);
         self.ask(Query::Blocked, Purpose::Quiet);
         self.ask(Request::ReadSettings, Purpose::Quiet);
+        self.ask(Request::ReadQuietHours, Purpose::Quiet);
         if let Some(id) = self.open {
             self.ask_about(id);
             self.ask_last_receipts();
@@ -326,6 +336,8 @@ impl App {
         let target = message.with.target(id);
         let is_open = self.open == Some(id);
         let is_blocked = self.has_blocked(&message.from);
+        let now = self.server_time();
+        let is_quiet = self.is_quiet();
         let thread = self.threads.entry(id).or_insert_with(|| Thread::new(target));
         thread.name_after(&message.with);
         thread.follow(message, &self.me);
@@ -336,14 +348,14 @@ impl App {
             if message.seq > thread.read {
                 thread.unread += 1;
             }
-            let mentions = Details::of(&message.body, message.sent_at).mentions;
+            let details = Details::of(&message.body, message.sent_at);
             let is_me = |user: &UserId| user.as_str().eq_ignore_ascii_case(self.me.as_str());
-            let is_mention = !is_blocked && mentions.iter().any(is_me);
+            let is_mention = !is_blocked && (details.mentions_all || details.mentions.iter().any(is_me));
             if is_mention {
                 thread.mention = message.seq;
             }
             let gets_through = is_mention && !thread.flags.has(Flags::MENTIONS_MUTED);
-            let is_muted = thread.flags.has(Flags::MUTED) && !gets_through;
+            let is_muted = is_quiet || thread.flags.at(now).has(Flags::MUTED) && !gets_through;
             let is_seen = is_open && self.has_focus;
             let is_news = message.body.kind() != BodyKind::CHANGE || message.body.is_notice();
             if !is_seen && is_news && !is_muted && !is_blocked {
@@ -389,6 +401,7 @@ impl App {
         self.open = Some(id);
         self.focus = Focus::Compose;
         self.view = View::stale();
+        self.clear_unread_mark(id);
         // Otherwise the next sync asks.
         if self.link == Link::Connected {
             self.ask_about(id);

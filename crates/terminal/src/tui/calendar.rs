@@ -9,7 +9,7 @@ use crate::words::t;
 /// Converts times to text. It knows the local time zone and the current time.
 #[derive(Clone, Debug)]
 pub(super) struct Calendar {
-    local: LocalTime,
+    pub(super) local: LocalTime,
     pub(super) now: Timestamp,
 }
 

@@ -20,6 +20,8 @@ pub(super) enum Effect {
     Ask(Query, Purpose),
     /// Search all conversations. The caller passes the number of the query to [`super::app::App::searching`].
     Search(String),
+    /// Look for unread mentions, as for a search.
+    Mentions,
     EndSearch(QueryNumber),
     SendFile {
         to: Target,

@@ -1,8 +1,8 @@
 //! Commands that begin with `/`: their list, parser and completion.
 
 use iris_client::{
-    Audience, DeviceId, DeviceLabel, Flags, GroupDescription, GroupTitle, HookName, NewGroup, Policy, Role,
-    SettingsChange, UserId,
+    Audience, DeviceId, DeviceLabel, Flags, GroupDescription, GroupTitle, HookName, NewGroup, Policy,
+    QuietSpan, Role, SettingsChange, UserId,
 };
 use iris_client_json::HookCommand;
 use iris_types::GroupChange;
@@ -12,10 +12,12 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 49] = [
+const COMMANDS: [(&str, &str); 52] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
+    ("mentioned", ""),
+    ("mark", "unread|all"),
     ("search", "TEXT"),
     ("reply", ""),
     ("react", "EMOJI"),
@@ -30,9 +32,10 @@ const COMMANDS: [(&str, &str); 49] = [
     ("receipts", ""),
     ("resend", ""),
     ("discard", ""),
-    ("mute", ""),
+    ("mute", "[8h|7d]"),
     ("unmute", ""),
     ("mentions", "on|off"),
+    ("quiet", "[22:00-07:00|8h|off]"),
     ("pin", ""),
     ("unpin", ""),
     ("archive", ""),
@@ -102,6 +105,12 @@ pub(super) enum SlashCommand {
     To(UserId),
     Open(String),
     Next,
+    Mentioned,
+    MarkUnread,
+    MarkAllRead,
+    /// Mutes the open conversation for this number of seconds.
+    MuteFor(u32),
+    Quiet(QuietCommand),
     Search(String),
     Message(MessageCommand),
     File {
@@ -168,6 +177,12 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "open" | "search" | "react" | "forward" | "file" | "original" if rest.is_empty() => Err(usage(name)),
         "open" => Ok(SlashCommand::Open(rest.to_owned())),
         "next" => Ok(SlashCommand::Next),
+        "mentioned" => Ok(SlashCommand::Mentioned),
+        "mark" if rest == "unread" => Ok(SlashCommand::MarkUnread),
+        "mark" if rest == "all" => Ok(SlashCommand::MarkAllRead),
+        "mark" => Err(usage(name)),
+        "quiet" => quiet(rest).map(SlashCommand::Quiet).ok_or_else(|| usage(name)),
+        "mute" if !rest.is_empty() => seconds(rest).map(SlashCommand::MuteFor).ok_or_else(|| usage(name)),
         "search" => Ok(SlashCommand::Search(rest.to_owned())),
         "reply" | "edit" | "delete" if !rest.is_empty() => Err(usage(name)),
         "reply" => Ok(SlashCommand::Message(MessageCommand::Reply)),
@@ -305,6 +320,18 @@ fn split_path(rest: &str) -> (String, String) {
     (path, String::new())
 }
 
+fn quiet(rest: &str) -> Option<QuietCommand> {
+    match (rest, rest.split_once(['-', '–'])) {
+        ("", _) => Some(QuietCommand::Show),
+        ("off", _) => Some(QuietCommand::Off),
+        (_, Some((from, until))) => Some(QuietCommand::Daily {
+            from: QuietSpan::parse_time(from.trim())?,
+            until: QuietSpan::parse_time(until.trim())?,
+        }),
+        (_, None) => seconds(rest).map(QuietCommand::Pause),
+    }
+}
+
 /// Reads a number of hours, days or weeks, like `8h`.
 fn seconds(time: &str) -> Option<u32> {
     [('h', 3_600), ('d', 86_400), ('w', 604_800)]
@@ -357,6 +384,20 @@ fn shared<'a>(one: &'a str, other: &str) -> &'a str {
     one.get(..end).unwrap_or_default()
 }
 
+/// A command about the user's quiet hours.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum QuietCommand {
+    Show,
+    /// Makes this time of each day quiet, in minutes after midnight.
+    Daily {
+        from: u16,
+        until: u16,
+    },
+    /// Pauses notifications for this number of seconds.
+    Pause(u32),
+    Off,
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -402,6 +443,9 @@ mod tests {
             "timer 8",
             "timer 99999999999d",
             "delete all",
+            "mute 8",
+            "mark read",
+            "quiet 22:00-24:00",
         ] {
             assert!(parse(wrong).is_err(), "{wrong}");
         }

@@ -1,6 +1,7 @@
 //! Tests of the full-screen mode. The state machine is drawn to memory and compared as text.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+mod catching_up;
 mod drawing;
 mod encryption;
 mod flow;

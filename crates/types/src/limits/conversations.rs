@@ -1,4 +1,4 @@
-//! Limits of attributes, edits, reactions, disappearing messages and files.
+//! Limits of attributes, edits, reactions, disappearing messages, quiet hours and files.
 
 /// Maximum number of messages that one message removes. A message with all its edits fits.
 pub const REMOVES_MAX: usize = 32;
@@ -6,6 +6,8 @@ pub const REMOVES_MAX: usize = 32;
 pub const EDITS_MAX: usize = 30;
 /// Maximum number of users whom one message notifies through a mute.
 pub const MENTIONS_MAX: usize = 32;
+/// Maximum size of a group in which each member can mention all others. In a larger one only admins can.
+pub const MENTION_OF_ALL_MEMBERS_MAX: usize = 32;
 /// Maximum number of one user's reactions to one message.
 pub const REACTIONS_MAX: usize = 8;
 /// Maximum length in bytes of one reaction. The longest emoji sequences fit.
@@ -15,6 +17,13 @@ pub const REACTION_BYTES_MAX: usize = 64;
 pub const TIMER_SECONDS_MIN: u32 = 3_600;
 /// Longest timer for disappearing messages, in seconds (90 days).
 pub const TIMER_SECONDS_MAX: u32 = 90 * 24 * 3_600;
+
+/// Maximum number of quiet spans in a user's week: three for each day.
+pub const QUIET_SPANS_MAX: usize = 21;
+/// Maximum number of offsets of a user's time zone. Two years of any zone fit.
+pub const ZONE_OFFSETS_MAX: usize = 16;
+/// Maximum length in bytes of the name of a time zone. The longest known one has half of that.
+pub const ZONE_NAME_BYTES_MAX: usize = 64;
 
 /// Maximum size in bytes of a file before it is encrypted (100 MiB).
 pub const FILE_BYTES_MAX: u64 = 100 * 1_024 * 1_024;

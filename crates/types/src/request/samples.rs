@@ -13,7 +13,7 @@ use crate::keys::samples::HASH;
 use crate::{
     Body, BodyKind, ChangeGroup, ConversationId, CreateGroup, DeviceId, DeviceLabel, Durability, FileId,
     Flags, GroupChange, GroupDescription, GroupTitle, HookName, MessageId, Offset, Policy, PresenceTarget,
-    Seq, SettingsChange, Target, Timestamp, UserId,
+    QuietChange, QuietSchedule, QuietSpan, Seq, SettingsChange, Target, Timestamp, UserId, ZoneOffset,
 };
 
 impl Request {
@@ -62,8 +62,19 @@ impl Request {
         .into_iter()
         .chain(KeyRequest::samples().into_iter().map(Self::Keys))
         .chain(about_files_and_hooks(group))
+        .chain(about_quiet_hours())
         .collect()
     }
+}
+
+fn about_quiet_hours() -> [Request; 2] {
+    let night = QuietSpan::new(4, 22 * 60, 7 * 60);
+    let offset = ZoneOffset::new(Timestamp(1_767_225_600_000), -300);
+    let change = QuietChange {
+        schedule: Some(valid(QuietSchedule::new(vec![night], "America/Lima", vec![offset]))),
+        paused_until: Some(Timestamp(1_767_229_200_000)),
+    };
+    [Request::ReadQuietHours, Request::ChangeQuietHours(Box::new(change))]
 }
 
 fn about_files_and_hooks(group: ConversationId) -> [Request; 4] {

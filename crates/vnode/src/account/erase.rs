@@ -18,9 +18,10 @@ pub(crate) fn erase(
 ) -> Vec<Event> {
     let account = Account { is_suspended: true, is_erased: true, changed_at: at, ..Account::new(user) };
     (state.account, state.devices, state.settings) = (Some(Box::new(account)), None, Settings::default());
+    state.quiet_hours = None;
     let mut events = Vec::from(attach::devices_events(state, user, now, chunk));
     events.extend(account_event(state, user, chunk));
-    events.push(Event::Settings { user: user.clone(), settings: settings::encode(state.settings) });
+    events.push(Event::Settings { user: user.clone(), settings: settings::encode(state.settings, None) });
     if state.revoked.take().is_some() {
         events
             .push(Event::RevokedDevices { user: user.clone(), revoked: RevokedDevices::default().encode() });

@@ -145,7 +145,7 @@ impl Audience {
 
     /// Returns the devices that have to be told of the message `seq`, which the inbox has at `offset`: those that have
     /// not acknowledged it. Later messages are not counted as unread, because the notification names the sender of this one
-    /// as the last.
+    /// as the last. In the user's quiet hours there are none.
     ///
     /// A connection proves nothing, because a phone that is put away keeps it open until it times out.
     #[must_use]
@@ -156,7 +156,10 @@ impl Audience {
         Mention(mention): Mention,
         now: Timestamp,
     ) -> Self {
-        let is_wanted = conversation.read < seq && !is_silenced(conversation, conversation.read < mention);
+        let is_quiet = state.quiet_hours.as_ref().is_some_and(|hours| hours.is_quiet(now));
+        let is_wanted = conversation.read < seq
+            && !is_quiet
+            && !is_silenced(conversation, conversation.read < mention, now);
         let has_it = |device: &DeviceId| {
             let device = state.devices.as_ref().and_then(|devices| devices.device(device));
             device.is_some_and(|device| device.acknowledged >= offset)
@@ -171,8 +174,8 @@ impl Audience {
 /// Returns `true` if the user has blocked the other member of the conversation, or has muted it. A mention gets through a
 /// mute unless the user has muted mentions, too.
 #[must_use]
-pub const fn is_silenced(conversation: &UserConversation, is_mentioned: bool) -> bool {
-    let flags = conversation.flags;
+pub const fn is_silenced(conversation: &UserConversation, is_mentioned: bool, now: Timestamp) -> bool {
+    let flags = conversation.flags.at(now);
     let gets_through = is_mentioned && !flags.has(Flags::MENTIONS_MUTED);
     flags.has(Flags::BLOCKED) || flags.has(Flags::MUTED) && !gets_through
 }

@@ -121,8 +121,16 @@ pub fn read_user(rows: Vec<Row>) -> Result<UserState, Malformed> {
         None if devices.as_ref().is_none_or(|devices| devices.list.is_empty()) => devices,
         None => return Err(Malformed("devices without cursors")),
     };
-    let settings = settings.unwrap_or_default();
-    Ok(UserState { revoked, account, keys, home, settings, ..UserState::new(last, trimmed, devices) })
+    let (settings, quiet_hours) = settings.unwrap_or_default();
+    Ok(UserState {
+        revoked,
+        account,
+        keys,
+        home,
+        settings,
+        quiet_hours,
+        ..UserState::new(last, trimmed, devices)
+    })
 }
 
 #[must_use]

@@ -243,7 +243,7 @@ pub(crate) fn direct_events() -> Vec<Event> {
             members: rows::direct_members_value(&direct()),
         },
         Event::UserConversation { user: user("a"), conversation: GROUP, row: user_conversation().encode() },
-        Event::Settings { user: user("a"), settings: settings::encode(SETTINGS) },
+        Event::Settings { user: user("a"), settings: settings::encode(SETTINGS, None) },
     ];
     events.extend((3..).zip(items()).map(|(offset, item)| entry(offset, from, item)));
     events.extend((9..).zip(forwards()).map(|(position, forward)| Event::Forward {

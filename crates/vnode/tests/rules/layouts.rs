@@ -104,6 +104,7 @@ fn stored_layouts_are_unchanged() {
         (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),
         (TENURES, "tenures_", tenure_events()),
         (Format::NOTICE_STRUCTURES, "hook_refusals_", refusal_events()),
+        (Format::QUIET_HOURS, "quiet_times_", crate::quiet_times::sample_events()),
         (iris_vnode::account::PASSKEY_LABELS, "passkey_labels_", vec![crate::accounts::sample_with_label()]),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];
@@ -167,7 +168,7 @@ fn encoded_rows_decode_to_the_same_values() {
     assert_eq!(GroupInfo::decode(info().encode()), Ok(info()));
     assert_eq!(GroupInfo::decode(info_with_hooks().encode()), Ok(info_with_hooks()));
     assert_eq!(UserConversation::decode(user_conversation().encode()), Ok(user_conversation()));
-    assert_eq!(settings::decode(settings::encode(SETTINGS)), Ok(SETTINGS));
+    assert_eq!(settings::decode(settings::encode(SETTINGS, None)), Ok((SETTINGS, None)));
     assert_eq!(
         rows::read_direct_members(rows::direct_members_value(&direct())),
         Ok((direct().members, Timer::OFF))
@@ -196,7 +197,7 @@ fn rows_with_a_field_of_a_newer_version_are_refused() {
     assert!(RevokedDevices::decode(newer(revoked().encode())).is_err());
     assert!(GroupInfo::decode(newer(info().encode())).is_err());
     assert!(UserConversation::decode(newer(user_conversation().encode())).is_err());
-    assert!(settings::decode(newer(settings::encode(SETTINGS))).is_err());
+    assert!(settings::decode(newer(settings::encode(SETTINGS, None))).is_err());
     assert!(rows::read_direct_members(newer(rows::direct_members_value(&direct()))).is_err());
     assert!(rows::read_last_sent(newer(rows::last_sent_value(LastSent::default()))).is_err());
     assert!(rows::read_offset(newer(rows::offset_value(Offset(1)))).is_err());

@@ -19,6 +19,7 @@ mod logins;
 mod matrix;
 mod memberships;
 mod message_ids;
+mod quiet_times;
 mod streams_model;
 
 mod random_changes;

@@ -30,7 +30,7 @@ pub(crate) fn stored(state: &UserState) -> UserState {
     let mut rows = vec![
         (rows::last_offset_key(&user), rows::offset_value(state.last)),
         (rows::trimmed_key(user.as_bytes()), rows::offset_value(state.trimmed)),
-        (rows::settings_key(&user), settings::encode(state.settings)),
+        (rows::settings_key(&user), settings::encode(state.settings, state.quiet_hours.as_deref())),
     ];
     if let Some(devices) = &state.devices {
         rows.push((rows::devices_key(&user), devices.encode()));

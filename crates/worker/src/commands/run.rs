@@ -303,6 +303,7 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 accepted,
                 is_id_taken: is_id_taken || is_id_refused_to_another(vnodes, cx, slot),
                 has_author_ids: cx.format >= Format::AUTHOR_IDS,
+                has_mentions_of_all: cx.format >= Format::MENTIONS_OF_ALL,
                 previous_exists,
                 dedup_horizon,
                 is_device_revoked,

@@ -311,7 +311,7 @@ pub(crate) fn deliver_conversation_state(
         return cx.defect("a change of a user's conversation that is not loaded");
     };
     let last = known.listed.as_ref().map_or(Seq::ZERO, |listed| listed.last);
-    let (read, unread, flags) = (known.state.read, known.state.unread(last), known.state.flags);
+    let (read, unread, flags) = (known.state.read, known.state.unread(last), known.state.flags.at(at));
     let item = InboxItem::State(ConversationState { conversation, read, unread, flags, at });
     if let Some(delivered) = append_entry(vnodes, cx, vnode, slot, item, None, chunk) {
         push_entry(cx, delivered, None, chunk);

@@ -4,7 +4,7 @@
 //! devices ([`crate::requests::notifications`]).
 
 use iris_types::hook::NOTICE_AUTHOR;
-use iris_types::{BodyKind, ConversationId, Offset, Seq};
+use iris_types::{BodyKind, ConversationId, Offset, Seq, Timestamp};
 use iris_vnode::account::is_silenced;
 use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
 
@@ -28,7 +28,9 @@ pub(crate) fn note_arrival(
     (offset, chunk): (Offset, ChunkNumber),
 ) {
     let account = user.state.as_ref().and_then(|state| state.account.as_ref());
-    if account.is_some_and(|account| account.has_subscriptions()) && is_news(user, message, is_joining) {
+    if account.is_some_and(|account| account.has_subscriptions())
+        && is_news(user, message, is_joining, cx.clocks.now)
+    {
         let deleted = deleted_by(message);
         let arrival = Arrival {
             user: user.user.clone(),
@@ -61,14 +63,14 @@ pub(crate) fn report_unless_blocked(
     }
 }
 
-fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool) -> bool {
+fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool, now: Timestamp) -> bool {
     let kind = match &message.body {
         EntryBody::Copy(body) => body.kind(),
         EntryBody::Reference(reference) => reference.kind,
     };
     // This only saves work: the flags are checked again, and loaded if necessary, when the notification is due.
     let known = user.conversations.get(&message.conversation);
-    let is_silent = known.is_some_and(|known| is_silenced(&known.state, is_mentioned(user, message)));
+    let is_silent = known.is_some_and(|known| is_silenced(&known.state, is_mentioned(user, message), now));
     let is_told = match deleted_by(message) {
         Some(deleted) => known.is_none_or(|known| known.state.read < deleted),
         // An entry may only refer to its body, so the author has to tell that it is a notice.
@@ -86,6 +88,7 @@ fn deleted_by(message: &StoredMessage) -> Option<Seq> {
 
 /// Ignores capitals, because a sender that does not know the members names them as they were typed.
 fn is_mentioned(user: &CachedUser, message: &StoredMessage) -> bool {
-    let mentions = &message.body.attributes().mentions;
-    mentions.iter().any(|name| name.as_str().eq_ignore_ascii_case(user.user.as_str()))
+    let attributes = message.body.attributes();
+    attributes.mentions_all
+        || attributes.mentions.iter().any(|name| name.as_str().eq_ignore_ascii_case(user.user.as_str()))
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use iris_server_limits::{REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
-use iris_types::{ErrorCode, RunName, Target, UserId, VnodeId};
+use iris_types::{ErrorCode, RunName, Target, Timestamp, UserId, VnodeId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::page::{FoundMessages, MessageKey};
 
@@ -111,7 +111,7 @@ fn send_page(vnodes: &mut Vnodes, cx: &mut Context, number: u64, page: Referring
         unreadable.values().for_each(|run| cx.referring_pages.give_up(*run, cx.clocks.mono));
         draft.give_up(&mut found, &unreadable);
     }
-    match draft.complete(&caller.user, &found) {
+    match draft.complete(&caller.user, &found, cx.clocks.now) {
         Ok(answer) => {
             if let Answer::InboxPage(_) = answer {
                 vnodes.note_synced(&caller.user, &caller.device);
@@ -146,11 +146,16 @@ impl Draft {
 
     /// Turns the draft of a page into an answer with the messages that were found. Returns the draft as the error if an
     /// inbox page lacks its first message, or a page of a conversation list lacks any.
-    fn complete(self, user: &UserId, found: &FoundMessages) -> Result<Answer, Self> {
+    fn complete(self, user: &UserId, found: &FoundMessages, now: Timestamp) -> Result<Answer, Self> {
         match self {
             Self::Inbox(draft) => draft.complete(found).map(Answer::InboxPage).map_err(Self::Inbox),
             Self::Conversations(draft) => {
-                draft.complete(user, found).map(Answer::Conversations).map_err(Self::Conversations)
+                let mut page = draft.complete(user, found).map_err(Self::Conversations)?;
+                // Earlier clients know no end of a mute.
+                for item in &mut page.items {
+                    item.flags = item.flags.at(now);
+                }
+                Ok(Answer::Conversations(page))
             }
         }
     }

@@ -19,6 +19,7 @@ pub(crate) mod mark_read;
 pub(crate) mod notifications;
 pub(crate) mod page;
 pub(crate) mod place_user;
+pub(crate) mod quiet_hours;
 pub(crate) mod read_group;
 pub(crate) mod read_history;
 pub(crate) mod read_inbox;

@@ -214,9 +214,10 @@ fn commit_send(
         act_on_attributes(vnodes, cx, slot, &event);
     }
     // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox. Only the
-    // entry tells when a message expires.
+    // entry tells when a message expires, and that it mentions all members.
     let replaces_entry = sent.durability == Durability::Quorum
         && event.body.attributes().expires_at.is_none()
+        && !event.body.attributes().mentions_all
         && !is_stand_in(caller.session);
     let own = author.filter(|_| replaces_entry);
     let is_own = |delivered: &DeliveredEntry| Some(delivered.slot) == own;

@@ -1,4 +1,4 @@
-//! Handles the request that sets or clears a user's flags for a conversation: muted, pinned, archived.
+//! Handles the request that sets or clears a user's flags for a conversation: muted, pinned, archived, marked as unread.
 
 use iris_types::request::{Answer, Request, SetFlags};
 use iris_types::{ErrorCode, Flags, Format};
@@ -19,6 +19,9 @@ pub(crate) fn set_flags(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, ca
     }
     if set.mask.has(Flags::MENTIONS_MUTED) && cx.format < Format::ATTRIBUTES {
         return refuse(cx, &caller, ErrorCode::BadFrame, ChunkNumber::default());
+    }
+    if (set.mask.is_later() || set.values.is_later()) && cx.format < Format::LATER_FLAGS {
+        return refuse(cx, &caller, ErrorCode::UnknownOpcode, ChunkNumber::default());
     }
     let conversation = set.target.conversation(&caller.user);
     if let Some(missing) = missing_user_conversation(vnodes, cx, slot, &[conversation]) {

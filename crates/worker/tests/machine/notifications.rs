@@ -38,7 +38,7 @@ fn use_link(name: &str, secret: SecretHash) -> AccountCall {
 }
 
 /// Returns a world in which anna has the subscribed devices `d` and `e`.
-fn subscribed(workers: u16) -> World {
+pub(crate) fn subscribed(workers: u16) -> World {
     let mut world = World::new(workers, small());
     let second = NewSession { device: device("e"), secret: SECRETS[1], token: [8; 16] };
     for step in [
@@ -55,7 +55,7 @@ fn subscribed(workers: u16) -> World {
 }
 
 /// Sends anna a message from ben, and returns its report.
-fn from_ben(world: &mut World) -> Arrival {
+pub(crate) fn from_ben(world: &mut World) -> Arrival {
     world.send("ben", "anna", "hello");
     world.pass(2_000);
     let [arrival] = std::mem::take(&mut world.arrivals).try_into().unwrap();
@@ -63,7 +63,7 @@ fn from_ben(world: &mut World) -> Arrival {
 }
 
 /// Returns the names of the selected devices, joined, and the number of unread messages.
-fn selected(world: &mut World, arrival: &Arrival) -> (String, u32) {
+pub(crate) fn selected(world: &mut World, arrival: &Arrival) -> (String, u32) {
     let Arrival { conversation, seq, offset, mention, .. } = *arrival;
     let mention = Mention(mention);
     match call(
@@ -77,13 +77,13 @@ fn selected(world: &mut World, arrival: &Arrival) -> (String, u32) {
     }
 }
 
-fn mute(world: &mut World, values: Flags) {
+pub(crate) fn mute(world: &mut World, values: Flags) {
     let set = SetFlags { target: Target::User(user("ben")), mask: Flags::MUTED, values };
     assert_eq!(world.ask("anna", Request::SetFlags(set)), Answer::Done);
 }
 
 /// Flushes all rows, and restarts with nothing in memory.
-fn forget_everything(world: &mut World) {
+pub(crate) fn forget_everything(world: &mut World) {
     world.tell_all(|| Input::Drain);
     world.settle();
     world.restart_without_cache();

@@ -33,6 +33,7 @@ fn shown(answer: Answer) -> String {
         Answer::Group(_) => "group".to_owned(),
         Answer::Roster(page) => format!("roster {}", page.items.len()),
         Answer::Receipts(page) => format!("receipts {}", page.members),
+        Answer::QuietHours(..) => "quiet hours".to_owned(),
         Answer::Settings(_) => "settings".to_owned(),
         Answer::Presence(all) => {
             let seen = all.iter().filter(|one| one.state != PresenceState::Hidden).count();
@@ -70,6 +71,7 @@ const fn expected(request: &Request) -> &'static str {
         Request::ReadReceipts(_) => "unknown_conversation",
         Request::MarkRead(_) | Request::SetFlags(_) => "unknown_conversation",
         Request::BlockUser(_) | Request::ChangeSettings(_) | Request::Watch(_) => "done",
+        Request::ReadQuietHours | Request::ChangeQuietHours(_) => "quiet hours",
         Request::ReadSettings => "settings",
         Request::ReadPresence(_) => "presence 0",
         Request::Keys(KeyRequest::AppendDeviceList(_)) => "device_list_changed",
@@ -127,6 +129,8 @@ fn requests(
         Request::ReadGroup { group },
         Request::ReadRoster(ReadRoster { group, after: None, limit: 9 }),
         Request::ReadSettings,
+        Request::ReadQuietHours,
+        Request::ChangeQuietHours(Box::default()),
         Request::ChangeSettings(SettingsChange { typing: Some(false), ..SettingsChange::default() }),
         Request::BlockUser(BlockUser { user: user("a"), on: true }),
     ];

@@ -186,7 +186,10 @@ fn direct_events() -> Option<Vec<Event>> {
         Event::RevokedDevices { user: alice.clone(), revoked: some_revoked()?.encode() },
         Event::UserConversation { user: alice.clone(), conversation, row: line.encode() },
         Event::DirectMembers { conversation, members: Bytes::from_static(&[0; 34]) },
-        Event::Settings { user: alice.clone(), settings: settings::encode(settings) },
+        Event::Settings {
+            user: alice.clone(),
+            settings: settings::encode(settings, Some(&iris_types::QuietHours::default())),
+        },
     ];
     events.extend(parked);
     events.extend(forwards.map(|forward| Event::Forward {

@@ -58,7 +58,9 @@ fn read(kind: u8, key: &[u8], value: Bytes) -> Result<(), Malformed> {
         12 => again(GroupInfo::decode(value)?, GroupInfo::encode, GroupInfo::decode),
         13 => again(Member::decode(value)?, Member::encode, Member::decode),
         14 => rows::read_direct_members(value).map(drop),
-        15 => again(settings::decode(value)?, |one| settings::encode(*one), settings::decode),
+        15 => {
+            again(settings::decode(value)?, |one| settings::encode(one.0, one.1.as_deref()), settings::decode)
+        }
         16 => again(rows::read_last_sent(value)?, |sent| rows::last_sent_value(*sent), rows::read_last_sent),
         17 => Cursors::decode(value).map(drop),
         19 => again(Account::decode(&value)?, Account::encode, |value| Account::decode(&value)),

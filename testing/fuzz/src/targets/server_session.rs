@@ -244,6 +244,7 @@ fn any_answer(kind: AnswerKind) -> Answer {
             recipients: Vec::new(),
             more: false,
         }),
+        AnswerKind::QuietHours => Answer::QuietHours(Box::default(), iris_types::Timestamp(1)),
         AnswerKind::Settings => Answer::Settings(Settings::default()),
         AnswerKind::Presence => Answer::Presence(Vec::new()),
         AnswerKind::FileTicket => {

@@ -33,6 +33,7 @@ pub(super) enum Kind {
     ReturningOriginal,
     LeakedSecret,
     EmptyDatabase,
+    Quiet,
 }
 
 /// Kinds that may come before an upgrade. The others would find the faults of the earlier release.
@@ -94,6 +95,7 @@ impl Dice {
                 Step::Send(Draft { timer_hours: Some(self.one_of(&[24, 168, 2_160])), ..self.draft() })
             }
             Kind::Retention => Step::Retention { days: self.one_of(&[None, Some(30), Some(180)]) },
+            Kind::Quiet => Step::Quiet { days: self.one_of(&DAYS) },
             Kind::Revoke => Step::Revoke,
             Kind::Erase => Step::Erase,
             Kind::Outage => Step::Outage { days: self.one_of(&[1, 6, 40]) },

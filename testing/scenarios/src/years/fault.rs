@@ -24,6 +24,8 @@ pub(super) enum Kind {
     AccessLost,
     /// A restore has not kept the longer retention.
     WrongRetention,
+    /// A pause or a mute is lost, has come back, or has ended at the wrong time.
+    WrongQuietTime,
     /// A backup is missing, or a restore has chosen the wrong one.
     WrongBackup,
     /// The server starts without its data.

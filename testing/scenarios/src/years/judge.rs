@@ -29,6 +29,7 @@ pub(super) fn all(world: &mut World) -> Result<()> {
         ensure!(!world.people.gets_in(&world.server, login)?, Kind::AccessReturned.because(detail));
     }
     messages(world)?;
+    super::quiet::check(world)?;
     erasure(world)?;
     if !within_a_minute(world, <[String]>::is_empty)? {
         world.faults.push(Kind::FalseAlarm.because(world.server.alarms()?.join("; ")));

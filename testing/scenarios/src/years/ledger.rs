@@ -35,6 +35,7 @@ pub(super) struct Contents {
     /// Numbers of the messages.
     messages: BTreeSet<usize>,
     retention_days: Option<u32>,
+    quiet_until_ms: i64,
 }
 
 #[derive(Debug, Default)]
@@ -44,6 +45,8 @@ pub(super) struct Ledger {
     retention_days: Option<u32>,
     /// Seconds for which the server has run with that retention.
     retention_for_s: i64,
+    /// The server's time at which Alice's pause and mute end, 0 if she has set none.
+    pub(super) quiet_until_ms: i64,
     pub(super) messages: Vec<Message>,
 }
 
@@ -144,6 +147,7 @@ impl Ledger {
         Contents {
             messages: stored.map(|message| message.number).collect(),
             retention_days: self.retention_days,
+            quiet_until_ms: self.quiet_until_ms,
         }
     }
 
@@ -161,6 +165,7 @@ impl Ledger {
                 Some(Allowance::NotRepeatedYet)
             };
         }
+        self.quiet_until_ms = contents.quiet_until_ms;
         self.set_retention(self.retention_days.zip(contents.retention_days).map(|(now, then)| now.max(then)));
         self.retention_days
     }

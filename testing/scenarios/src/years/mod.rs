@@ -22,6 +22,7 @@ pub(crate) mod many_files;
 mod people;
 mod plan;
 mod process;
+mod quiet;
 mod run;
 mod server;
 mod site;

@@ -49,6 +49,10 @@ pub(super) enum Step {
     Retention {
         days: Option<u32>,
     },
+    /// Alice pauses her notifications, and mutes her chat with Bob, for some days.
+    Quiet {
+        days: u32,
+    },
     /// Bob loses his phone, and gets a new one.
     Revoke,
     /// Somebody leaves the organisation.

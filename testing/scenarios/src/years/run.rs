@@ -78,6 +78,7 @@ impl Runner {
             Step::Send(draft) => actions::send(world, draft),
             Step::Delete { pick } => actions::delete(world, pick),
             Step::Retention { days } => actions::set_retention(world, days),
+            Step::Quiet { days } => super::quiet::begin(world, days),
             Step::Revoke => actions::revoke_phone(world),
             Step::Erase => actions::erase_leaver(world),
             Step::Pass { days } => world.pass(i64::from(days) * DAY_S),
@@ -120,6 +121,7 @@ const fn is_judged(step: &Step) -> bool {
             | Step::Delete { .. }
             | Step::Retention { .. }
             | Step::RemoveFiles { .. }
+            | Step::Quiet { .. }
             | Step::Revoke
             | Step::Erase
             | Step::Pass { days: ..7 }

@@ -40,6 +40,8 @@ pub(super) struct World {
     pub(super) ledger: Ledger,
     /// `true` while an accident lasts.
     pub(super) has_accident: bool,
+    /// `true` once Alice has set a pause. Before that, her devices may be of a release that has none.
+    pub(super) has_been_quiet: bool,
     /// Faults after which the run can go on, because the ledger is still right.
     pub(super) faults: Vec<Fault>,
     /// The allowances that have applied to a message so far.
@@ -60,6 +62,7 @@ impl World {
             backups: Backups::new(directory)?,
             ledger: Ledger::default(),
             has_accident: false,
+            has_been_quiet: false,
             faults: Vec::new(),
             allowances: BTreeSet::new(),
             clock_error_s: 0,

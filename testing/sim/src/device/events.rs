@@ -83,7 +83,7 @@ impl World {
             last,
             read: item.read.0,
             unread: item.unread,
-            flags: item.flags.bits(),
+            flags: iris_checkers::recorded_flags(item.flags),
             standing: item.standing.number(),
         };
         self.recorder.fact(device, incarnation, Fact::ListedState(standing));

@@ -207,12 +207,16 @@ impl World {
     fn some_flags(&mut self, index: usize) -> Option<Query> {
         let (target, _) = self.some_known(index)?;
         let bits = |bits| Flags::from_bits(bits).unwrap_or_default();
-        let (mask, values) = (bits(self.random.u8(1..8)), bits(self.random.u8(..8)));
-        Some(Query::Request(Request::SetFlags(SetFlags {
-            target,
-            mask,
-            values: bits(values.bits() & mask.bits()),
-        })))
+        let mask = self.random.u8(1..8);
+        let drawn = self.random.u8(..8);
+        // The drawn bits that the mask leaves out choose the later flags.
+        let spare = drawn & !mask;
+        let mark = if spare & 2 == 0 { 0 } else { Flags::MARKED_UNREAD.bits() };
+        let values = bits(drawn & mask | if drawn & 4 == 0 { 0 } else { mark });
+        // No run lasts until that end.
+        let has_end = values.has(Flags::MUTED) && spare & 4 != 0;
+        let values = if has_end { values.muted_until(iris_types::Timestamp(u64::MAX)) } else { values };
+        Some(Query::Request(Request::SetFlags(SetFlags { target, mask: bits(mask | mark), values })))
     }
 
     fn some_settings(&mut self) -> SettingsChange {

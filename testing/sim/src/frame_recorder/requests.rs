@@ -1,10 +1,11 @@
 //! Records requests about groups and about the user's own state, with their answers.
 
+use iris_checkers::recorded_flags;
 use iris_checkers::{Fact, RequestKind, SendFact};
 use iris_types::request::{BlockUser, MarkRead, Request, RequestId, Sent, SetFlags};
 use iris_types::{
-    Change, ConversationId, CreateGroup, ErrorCode, GroupChange, Presence, PresenceState, PresenceTarget,
-    Refusal, SettingsChange,
+    Change, ConversationId, CreateGroup, ErrorCode, Flags, GroupChange, Presence, PresenceState,
+    PresenceTarget, Refusal, SettingsChange, Timestamp,
 };
 
 use super::{Connection, FrameRecorder, PendingRequest};
@@ -36,7 +37,13 @@ impl FrameRecorder {
             }
             Request::SetFlags(SetFlags { target, mask, values }) => {
                 let conversation = recorder.conversation(target.conversation(connection.user));
-                let kind = RequestKind::Flags { conversation, mask: mask.bits(), values: values.bits() };
+                // The end of a mute changes with the mute.
+                let mask = if mask.has(Flags::MUTED) { mask.muted_until(Timestamp(1)) } else { mask };
+                let kind = RequestKind::Flags {
+                    conversation,
+                    mask: recorded_flags(mask),
+                    values: recorded_flags(values),
+                };
                 self.attempt(id, kind, connection, recorder);
             }
             Request::BlockUser(BlockUser { user, on }) => {

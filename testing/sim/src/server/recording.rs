@@ -80,6 +80,7 @@ impl World {
             | Answer::Roster(_)
             | Answer::Receipts(_)
             | Answer::Settings(_)
+            | Answer::QuietHours(..)
             | Answer::Presence(_)
             | Answer::Refused { .. } => {}
         }

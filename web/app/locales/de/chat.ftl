@@ -14,6 +14,14 @@ list-catching-up = Neue Nachrichten werden geladen …
 list-caught-up = bisher { $count }
 list-mentioned = Du wurdest erwähnt
 list-unread = { $count } ungelesen
+list-marked-unread = Als ungelesen markiert
+list-only-unread = Ungelesen
+list-unread-chats = { $count ->
+    [0] Nichts ist ungelesen.
+    [one] 1 ungelesener Chat
+   *[other] { $count } ungelesene Chats
+}
+list-mark-all-read = Alle als gelesen markieren
 list-draft = Entwurf:
 list-lost = Auf dem Server verloren
 list-invited = Du bist eingeladen
@@ -87,6 +95,9 @@ chat-loading-messages = Nachrichten werden geladen
 chat-say-hello = Sag { $name } Hallo
 chat-beginning = Der Anfang deines Chats mit { $name }
 chat-beginning-of-group = Der Anfang von { $name }
+chat-notes = Notizen für mich
+chat-notes-beginning = Was du hier schreibst, sieht niemand sonst. Es ist auf all deinen Geräten.
+chat-to-mention = Zur nächsten Erwähnung
 chat-unread-line = Neue Nachrichten
 chat-new-message = Neue Nachricht
 chat-new-messages = { $count } neue Nachrichten
@@ -192,6 +203,7 @@ composer-label = Nachricht an { $name }
 composer-send = Senden
 composer-emoji = Emojis
 composer-mention = Personen zum Erwähnen
+composer-mention-all = Alle in dieser Gruppe
 composer-replying = Antwort an { $name }
 composer-replying-to-self = Antwort auf deine Nachricht
 composer-editing = Nachricht bearbeiten

@@ -51,6 +51,7 @@ panels-this-chat = Dieser Chat
 panels-mute = Stummschalten
 panels-pin-to-top = Oben anheften
 panels-archive = Archivieren
+panels-mark-unread = Als ungelesen markieren
 panels-unblock = { $name } freigeben
 panels-block = { $name } blockieren
 rename-display-name = Anzeigename

@@ -14,6 +14,14 @@ list-catching-up = Getting new messages…
 list-caught-up = { $count } so far
 list-mentioned = You were mentioned
 list-unread = { $count } unread
+list-marked-unread = Marked as unread
+list-only-unread = Unread
+list-unread-chats = { $count ->
+    [0] Nothing is unread.
+    [one] 1 unread chat
+   *[other] { $count } unread chats
+}
+list-mark-all-read = Mark all read
 list-draft = Draft:
 list-lost = Lost by the server
 list-invited = You are invited
@@ -87,6 +95,9 @@ chat-loading-messages = Loading messages
 chat-say-hello = Say hello to { $name }
 chat-beginning = The beginning of your chat with { $name }
 chat-beginning-of-group = The beginning of { $name }
+chat-notes = Notes to self
+chat-notes-beginning = Nobody else sees what you write here. It is on all your devices.
+chat-to-mention = To the next mention
 chat-unread-line = New messages
 chat-new-message = New message
 chat-new-messages = { $count } new messages
@@ -192,6 +203,7 @@ composer-label = Message to { $name }
 composer-send = Send
 composer-emoji = Emoji
 composer-mention = People to mention
+composer-mention-all = Everybody in this group
 composer-replying = Reply to { $name }
 composer-replying-to-self = Reply to yourself
 composer-editing = Edit message

@@ -51,6 +51,7 @@ panels-this-chat = This chat
 panels-mute = Mute
 panels-pin-to-top = Pin to the top
 panels-archive = Archive
+panels-mark-unread = Mark as unread
 panels-unblock = Unblock { $name }
 panels-block = Block { $name }
 rename-display-name = Display name

@@ -21,8 +21,10 @@ import { withdraw } from './notify.js';
 import { followOutbox } from './outbox.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
+import { Quiet } from './quiet.js';
 import { Recovery } from './recovery.js';
 import type { LinkKey } from './signin.js';
+import { clearUnreadMark, findMentions } from './unread.js';
 import { announce, say } from './voice.js';
 import { t } from './words.js';
 
@@ -43,6 +45,7 @@ export class App {
   readonly tool = signal<Tool>('none');
   readonly filter = signal('');
   readonly showArchived = signal(false);
+  readonly onlyUnread = signal(false);
   /** The list came at least once, from the server or from this device. */
   readonly isListed = signal(false);
   /** The browser keeps nothing any more: its storage is full, or was deleted. */
@@ -52,16 +55,20 @@ export class App {
   /** Number of messages that have come since the connection was made. */
   readonly caughtUp = signal(0);
   readonly preferences = signal<Preferences>({ notifications: false, sendWithEnter: true });
-  readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
+  readonly list = computed(() => {
+    const unread = this.onlyUnread.value ? { open: this.open.value } : undefined;
+    return listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value, unread });
+  });
   readonly hasArchived = computed(() => [...this.chats.value.values()].some((chat) => chat.archived.value));
   readonly unread = computed(() => {
     const chats = [...this.chats.value.values()].filter((chat) => (!chat.muted.value || (chat.isMentioned && !chat.mentionsMuted.value)) && !chat.archived.value);
-    return chats.reduce((sum, chat) => sum + (chat.unread > 0 ? 1 : 0), 0);
+    return chats.reduce((sum, chat) => sum + (chat.isUnread ? 1 : 0), 0);
   });
 
   readonly keys: Keys;
   readonly recovery: Recovery;
   readonly leaving: Leaving;
+  readonly quiet: Quiet;
   readonly #previews: Previews;
   readonly #memory: Memory;
   readonly #draftParts: DraftParts;
@@ -80,6 +87,7 @@ export class App {
   ) {
     this.keys = new Keys(this, linkKey);
     this.recovery = new Recovery(this);
+    this.quiet = new Quiet(iris);
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
     this.#draftParts = new DraftParts(this);
@@ -152,8 +160,12 @@ export class App {
       for (const chat of this.chats.value.values()) this.#previews.update(chat);
     });
     iris.onNotice('fetching', (progress) => {
-      this.chatAt(progress).unfetched.value = progress.left;
+      const chat = this.chatAt(progress);
+      chat.unfetched.value = progress.left;
+      // No event has told of the mentions in fetched history. After a failure, opening the chat finds them.
+      if (progress.left === 0 && chat.unread > 0) findMentions(iris, chat).catch(() => undefined);
     });
+    iris.on('settings', () => this.quiet.read());
     iris.on('receipt', ({ conversation, delivered, read }) => this.#marks(conversation, delivered, read));
     iris.on('group_receipt', ({ group, everybody }) => this.#marks(group, everybody.delivered, everybody.read));
     iris.on('conversation', ({ conversation, read, unread, ...flags }) => {
@@ -262,7 +274,10 @@ export class App {
       this.caughtUp.value = 0;
       void this.refresh();
     }
-    if (state.status !== was.status && (state.status === 'syncing' || state.status === 'live')) this.#readBlocks();
+    if (state.status !== was.status && (state.status === 'syncing' || state.status === 'live')) {
+      this.#readBlocks();
+      this.quiet.read();
+    }
     if (state.status === 'live' && was.status !== 'live') {
       void this.refresh().then(() => this.watch());
       if (was.status === 'connecting' && was.reason) announce(t('chat-connected-again'));
@@ -321,7 +336,7 @@ export class App {
     const found = this.chats.value.get(key);
     if (found) return found;
     const name = key.slice(2);
-    const chat = key.startsWith('u:') ? new Chat(name, undefined) : new Chat(undefined, name);
+    const chat = key.startsWith('u:') ? new Chat(name, undefined, name === this.user) : new Chat(undefined, name);
     this.chats.value = new Map(this.chats.value).set(key, chat);
     return chat;
   }
@@ -372,7 +387,9 @@ export class App {
       chat?.timeline.open(this.iris, chat.with, this.unreadLine.value);
       this.open.value = chat;
     });
-    if (chat) void this.watch();
+    if (!chat) return;
+    void clearUnreadMark(this.iris, chat);
+    void this.watch();
   }
 
   /** The time of the latest news, by the server's clock: this device's may be wrong. */
@@ -412,12 +429,12 @@ export class App {
   }
 
   /** What is on the screen was read. */
-  readUpTo(chat: Chat, seq: number): void {
+  async readUpTo(chat: Chat, seq: number): Promise<void> {
     if (!chat.readUpTo(seq)) return;
     this.remember(chat);
     if (chat.unread === 0) void withdraw(this.user, chat);
     // It is kept until the server has heard of it, also of groups that one has left; a refusal concerns nobody.
-    if (chat.conversation !== undefined) this.iris.read(chat.target, seq).catch(() => undefined);
+    if (chat.conversation !== undefined) await this.iris.read(chat.target, seq).catch(() => undefined);
   }
 
   setDraft(chat: Chat, text: string): void {

@@ -10,7 +10,7 @@ import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
 import { harmless } from './hidden.js';
 import { wordsOfNotice } from './notice-words.js';
-import { isHeard } from './notices.js';
+import { isHeard, isMentionOf } from './notices.js';
 import { hasReceived, notifyOf, type News } from './notify.js';
 import { Readout } from './readout.js';
 import { announce } from './voice.js';
@@ -77,7 +77,7 @@ export class Arrivals {
     const isNews = chat.isNews(entry.seq);
     chat.add(entry, own);
     chat.typing.value = new Set([...chat.typing.value].filter((user) => user !== author));
-    const isMention = !isChange && entry.mentions?.includes(app.user) === true && !isBlocked(author);
+    const isMention = !own && isMentionOf(app.user, entry) && !isBlocked(author);
     if (isMention) chat.mention(entry.seq);
     if (own || isMention) app.remember(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();

@@ -21,8 +21,10 @@ import type {
   With,
 } from '@iris/sdk';
 import { isBlocked, noteBlock } from './blocks.js';
+import { serverNow } from './clock.js';
 import { nameSignal } from './directory.js';
 import { harmless } from './hidden.js';
+import { isMentionOf } from './notices.js';
 import { Offer } from './offer.js';
 import type { Recording } from './recorder.js';
 import { Timeline } from './timeline.js';
@@ -69,7 +71,10 @@ export class Chat {
   readonly broughtBack = signal<readonly BroughtBack[]>([]);
   /** The title of a group, or the display name of the other person. */
   readonly name: Signal<string>;
-  readonly muted = signal(false);
+  /** The server's time at which the mute ends: 0 without a mute, and infinite for one without an end. */
+  readonly muteEnd = signal(0);
+  readonly muted = computed(() => this.muteEnd.value > 0 && this.muteEnd.value > serverNow());
+  readonly markedUnread = signal(false);
   readonly mentionsMuted = signal(false);
   readonly pinned = signal(false);
   readonly archived = signal(false);
@@ -102,8 +107,11 @@ export class Chat {
   constructor(
     readonly user: string | undefined,
     readonly group: string | undefined,
+    /** `true` for the user's chat with themselves. */
+    readonly isNotes = false,
   ) {
-    this.name = user === undefined ? signal(t('chat-unnamed-group')) : nameSignal(user);
+    if (isNotes) this.name = signal(t('chat-notes'));
+    else this.name = user === undefined ? signal(t('chat-unnamed-group')) : nameSignal(user);
   }
 
   get key(): ChatKey {
@@ -124,6 +132,10 @@ export class Chat {
 
   get unread(): number {
     return this.unreadTold.value ?? Math.max(0, this.lastSeq.value - this.read.value);
+  }
+
+  get isUnread(): boolean {
+    return this.unread > 0 || this.markedUnread.value;
   }
 
   /** `true` if the person has begun a text or an edit, or has picked files. */
@@ -214,7 +226,7 @@ export class Chat {
   takeNewest({ items, last_seq }: TimelinePage, me: string): void {
     const item = items.at(-1);
     this.newest.value = { item, upTo: last_seq };
-    if (item?.type === 'message' && item.mentions.includes(me) && !isBlocked(item.from)) this.mention(item.seq ?? 0);
+    if (item?.type === 'message' && item.from !== me && isMentionOf(me, item) && !isBlocked(item.from)) this.mention(item.seq ?? 0);
   }
 
   mention(seq: number): void {
@@ -258,8 +270,9 @@ export class Chat {
     this.typing.value = new Set();
   }
 
-  flag({ muted, mentions_muted, pinned, archived, blocked }: Flags): void {
-    this.muted.value = muted;
+  flag({ muted, muted_until = Number.POSITIVE_INFINITY, mentions_muted, marked_unread, pinned, archived, blocked }: Flags): void {
+    this.muteEnd.value = muted ? muted_until : 0;
+    this.markedUnread.value = marked_unread === true;
     this.mentionsMuted.value = mentions_muted === true;
     this.pinned.value = pinned;
     this.archived.value = archived;

@@ -5,6 +5,7 @@ import { locale, t } from './words.js';
 
 const clock = new Intl.DateTimeFormat(locale(), { hour: 'numeric', minute: '2-digit' });
 const weekday = new Intl.DateTimeFormat(locale(), { weekday: 'long' });
+const shortWeekday = new Intl.DateTimeFormat(locale(), { weekday: 'short' });
 const date = new Intl.DateTimeFormat(locale(), { day: 'numeric', month: 'short' });
 const dateWithYear = new Intl.DateTimeFormat(locale(), { day: 'numeric', month: 'short', year: 'numeric' });
 const longDate = new Intl.DateTimeFormat(locale(), { weekday: 'long', day: 'numeric', month: 'long' });
@@ -41,6 +42,19 @@ export function dayName(ms: number): string {
   if (days === 1) return t('format-yesterday');
   if (days < 7) return weekday.format(ms);
   return days < 300 ? longDate.format(ms) : dateWithYear.format(ms);
+}
+
+/** For a time that lies ahead: today the time, this week with the day, else with the date. */
+export function comingTime(ms: number): string {
+  const days = -daysAgo(ms);
+  if (days <= 0) return clock.format(ms);
+  return `${(days < 7 ? shortWeekday : date).format(ms)}, ${clock.format(ms)}`;
+}
+
+/** Returns the name of a day of the week, of which Monday is 0. */
+export function weekdayName(day: number, length: 'short' | 'long'): string {
+  // 1 January 2024 was a Monday.
+  return (length === 'short' ? shortWeekday : weekday).format(new Date(2024, 0, 1 + day));
 }
 
 export function fullTime(ms: number): string {

@@ -7,14 +7,16 @@ import { searchable } from './names.js';
 export interface Wanted {
   filter: string;
   archived: boolean;
+  /** Leaves only unread chats, and the open one, which would otherwise vanish as it is read. */
+  unread?: { open: Chat | undefined } | undefined;
 }
 
 /** The chats to be shown: pinned ones first, then the latest. */
-export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Chat[] {
+export function listed(chats: Iterable<Chat>, { filter, archived, unread }: Wanted): Chat[] {
   const words = searchable(filter).match(/\S+/g);
   const shown = [...chats].filter((chat) => {
     if (words) return words.every((word) => searchable(chat.name.value).includes(word));
-    return chat.archived.value === archived && isBegun(chat);
+    return chat.archived.value === archived && isBegun(chat) && (!unread || chat.isUnread || chat === unread.open);
   });
   const pinned = (chat: Chat) => Number(chat.pinned.value);
   return shown.sort((one, other) => pinned(other) - pinned(one) || other.activeAt - one.activeAt);

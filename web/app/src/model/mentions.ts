@@ -11,6 +11,10 @@ const ROSTER_PAGE = 100;
 /** The most users whose mentions one search looks for. Each of them takes a pass through the history. */
 const SOUGHT_MAX = 4;
 
+/** The name that mentions everybody, and the size of a group up to which each member may use it. The server decides by the same rule. */
+export const ALL = 'all';
+const ALL_MEMBERS_MAX = 32;
+
 /** An @ that begins a word, and what follows up to the end. */
 const BEGUN = /(?<![\p{L}\p{N}._@+-])@([\p{L}\p{M}\p{N}._@+-]{0,64})$/u;
 
@@ -33,6 +37,11 @@ export function completions(users: readonly string[], typed: string): string[] {
   const wanted = searchable(typed);
   const matches = (user: string): boolean => [user, ...displayName(user).split(/[\s-]+/)].some((word) => searchable(word).startsWith(wanted));
   return users.filter(matches).slice(0, OFFERED_MAX);
+}
+
+/** Returns `true` if `@all` would notify all these members. */
+export function reachesAll(members: readonly string[], isAdmin: boolean): boolean {
+  return (isAdmin || members.length <= ALL_MEMBERS_MAX) && !members.some((user) => user.toLowerCase() === ALL);
 }
 
 /** Returns the users whose display name has the typed text as whole words, although their user name lacks it. */

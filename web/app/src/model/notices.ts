@@ -62,8 +62,13 @@ export function detailOf({ hideNames, hideText }: Hiding): Detail {
 
 /** Returns `true` if the user wants to hear of a message: its chat is not muted, or it mentions the user. */
 export function isHeard(chat: { muted: boolean; mentions_muted?: boolean | undefined }, message: object, user: string): boolean {
-  const { mentions = [] } = message as { mentions?: string[] };
-  return !chat.muted || (!chat.mentions_muted && mentions.includes(user));
+  return !chat.muted || (!chat.mentions_muted && isMentionOf(user, message));
+}
+
+/** Returns `true` if a message mentions the user, or has notified all members. */
+export function isMentionOf(user: string, message: object): boolean {
+  const { mentions = [], mentions_all } = message as { mentions?: string[]; mentions_all?: true };
+  return mentions_all === true || mentions.includes(user);
 }
 
 /** An item with the timer of its chat. */

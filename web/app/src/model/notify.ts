@@ -73,6 +73,7 @@ export function notifyOf(app: App, { chat, entry, title, text }: News): void {
   // A page in the background has to be heard, because the server sends nothing to a device that has the message.
   const quiet = isLookedAt.value;
   void inTurn(async () => {
+    if (await app.quiet.isOnWhenKnown()) return;
     const told = await toldBy(app.iris, about).catch(() => undefined);
     // Its deletion may have come right behind it.
     if (told?.item.type === 'deleted') return;

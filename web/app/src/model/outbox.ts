@@ -53,7 +53,7 @@ function takeSent(app: App, sent: Events['sent']): void {
     chat.conversation = sent.conversation;
     if (!outgoing || !isMessage(outgoing)) return;
     // Whoever writes has read what came before, and the server has to learn that. Not so a person who has left the chat meanwhile.
-    if (chat.read.value < sent.seq - 1 && chat === app.open.value) app.readUpTo(chat, sent.seq);
+    if (chat.read.value < sent.seq - 1 && chat === app.open.value) void app.readUpTo(chat, sent.seq);
     chat.count(sent.seq, true);
     app.remember(chat);
   });

@@ -2,6 +2,7 @@
 
 import type { Iris } from '@iris/sdk';
 import type { Chat } from './chat.js';
+import { findMentions } from './unread.js';
 
 /** Chats that are read at the same time. */
 const READS_MAX = 4;
@@ -40,7 +41,7 @@ export class Previews {
     const seq = chat.mentionedAt.value;
     if (chat.isMentioned) {
       const { items } = await this.#iris.items(chat.with, { around: { seq }, limit: 1 });
-      if (chat.mentionedAt.value === seq && items.some((item) => item.seq === seq && item.type === 'deleted')) chat.mentionedAt.value = 0;
+      if (items.some((item) => item.seq === seq && item.type === 'deleted')) await findMentions(this.#iris, chat);
     }
     for (const key of [chat.replyTo.value?.key, chat.edit.value?.item.key]) {
       if (key === undefined) continue;

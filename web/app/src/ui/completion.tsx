@@ -5,8 +5,9 @@ import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { begunMention, completions, membersOf } from '../model/mentions.js';
+import { ALL, begunMention, completions, membersOf, reachesAll } from '../model/mentions.js';
 import { t } from '../model/words.js';
+import { Icon } from './icons.js';
 import { Avatar } from './parts.js';
 
 const LIST_ID = 'mention-list';
@@ -36,6 +37,9 @@ export function useCompletion(app: App, chat: Chat, text: string, caret: number,
   const writers = chat.timeline.items.flatMap(({ type, from }) => (type === 'message' ? from : [])).reverse();
   const known = chat.user === undefined ? [...writers.filter((user) => members?.includes(user) ?? true), ...(members ?? [])] : [chat.user];
   const users = completions([...new Set(known)].filter((user) => user !== app.user), begun.typed);
+  // It comes last, so that Enter after a lone @ does not notify everybody.
+  const offersAll = chat.isGroup && members !== undefined && reachesAll(members, chat.isAdmin) && ALL.startsWith(begun.typed.toLowerCase());
+  if (offersAll) users.push(ALL);
   const at = Math.max(0, users.indexOf(chosen ?? ''));
   const current = users[at];
   if (current === undefined) return { list: null, attributes: {}, takeKey: () => false };
@@ -61,8 +65,19 @@ export function useCompletion(app: App, chat: Chat, text: string, caret: number,
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => pick(user)}
         >
-          <Avatar name={displayName(user)} size="s" />
-          <span>{displayName(user)}</span>
+          {offersAll && user === ALL ? (
+            <>
+              <span class="avatar avatar-s avatar-icon">
+                <Icon name="people" size={18} />
+              </span>
+              <span>{t('composer-mention-all')}</span>
+            </>
+          ) : (
+            <>
+              <Avatar name={displayName(user)} size="s" />
+              <span>{displayName(user)}</span>
+            </>
+          )}
           <small>@{user}</small>
         </button>
       ))}

@@ -15,7 +15,7 @@ import { DropZone } from './drop.js';
 import { Confirm } from './forms.js';
 import { Icon, Logo } from './icons.js';
 import { Lock } from './lock.js';
-import { Avatar, IconButton } from './parts.js';
+import { ChatAvatar, IconButton } from './parts.js';
 import { EncryptedByOthers } from './plain.js';
 import { ChatSearch } from './search.js';
 import { Timeline } from './timeline.js';
@@ -32,11 +32,11 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
       <header class="bar">
         <IconButton icon="back" label={t('list-all-chats')} class="only-phone" onClick={() => app.openChat(undefined)} />
         <button type="button" class="bar-person" onClick={() => (app.panel.value = 'info')} title={t('chat-about', { name: chat.name.value })}>
-          <Avatar name={chat.name.value} size="s" group={chat.isGroup} online={chat.online.value} />
+          <ChatAvatar chat={chat} size="s" />
           <span class="bar-text">
             <h2>{chat.name.value}</h2>
             <span class="bar-facts">
-              <Presence app={app} chat={chat} />
+              {!chat.isNotes && <Presence app={app} chat={chat} />}
               <TimerMark chat={chat} />
             </span>
           </span>

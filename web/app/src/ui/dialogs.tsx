@@ -11,7 +11,7 @@ import { Approve } from './approval.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, useEnter, usePerson } from './names.js';
-import { Avatar, Dialog, IconButton, Switch } from './parts.js';
+import { Avatar, Dialog, IconButton, NotesAvatar, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
 import { ResetIdentity } from './recovery.js';
 import { RecoveryKey } from './recovery-key.js';
@@ -85,7 +85,13 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
               {t('dialogs-new-group')}
             </button>
           )}
-          {chosen !== undefined && !offered.includes(chosen) && !others.includes(chosen) && (
+          {(typed.is === 'nothing' || chosen === app.user || matches.includes(app.user)) && (
+            <button type="button" class="pick" onClick={() => open(app.user)}>
+              <NotesAvatar />
+              {t('chat-notes')}
+            </button>
+          )}
+          {chosen !== undefined && chosen !== app.user && !offered.includes(chosen) && !others.includes(chosen) && (
             <button type="submit" class="pick">
               <Avatar name={chosen} />
               <span>

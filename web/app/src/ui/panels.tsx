@@ -8,6 +8,7 @@ import { displayName, renameMe } from '../model/directory.js';
 import { say } from '../model/voice.js';
 import { hasPointer } from '../model/attention.js';
 import { enterSends, letEnterSend } from '../model/enter-key.js';
+import { markUnread } from '../model/unread.js';
 import { t } from '../model/words.js';
 import { BlockedPeople } from './blocks.js';
 import { Credentials } from './credentials.js';
@@ -19,7 +20,8 @@ import { EncryptionPanel } from './lock.js';
 import { PersonName } from './names.js';
 import { LanguageSetting } from './language.js';
 import { MentionSwitch, NotificationSettings } from './notifications.js';
-import { Avatar, SidePanel, Switch } from './parts.js';
+import { Avatar, ChatAvatar, SidePanel, Switch } from './parts.js';
+import { MuteSetting, QuietSettings } from './quiet.js';
 import { RenameDialog } from './rename.js';
 import { setTheme, theme, type Theme } from './theme.js';
 import { TimerSetting } from './timer.js';
@@ -85,6 +87,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       <section aria-label={t('panels-messages')}>
         <h3>{t('panels-messages')}</h3>
         <NotificationSettings app={app} />
+        <QuietSettings app={app} />
         <Switch
           label={t('panels-enter-sends')}
           hint={!hasPointer() ? t('panels-otherwise-new-line') : enterSends(app) ? t('panels-shift-enter-make-new') : t('panels-ctrl-and-enter-send')}
@@ -181,10 +184,9 @@ function StrictChecks({ app }: { app: App }) {
 function Info({ app, close }: { app: App; close: () => void }) {
   const chat = app.open.value;
   if (!chat) return null;
-  const flag = (flags: { mute?: boolean; pin?: boolean; archive?: boolean }) =>
+  const flag = (flags: { pin?: boolean; archive?: boolean }) =>
     void app.run(async () => {
       await app.iris.flag(chat.target, flags);
-      chat.muted.value = flags.mute ?? chat.muted.value;
       chat.pinned.value = flags.pin ?? chat.pinned.value;
       chat.archived.value = flags.archive ?? chat.archived.value;
     });
@@ -192,16 +194,19 @@ function Info({ app, close }: { app: App; close: () => void }) {
   return (
     <SidePanel title={chat.isGroup ? t('panels-group') : t('panels-contact')} close={close}>
       <div class="person-big">
-        <Avatar name={chat.name.value} size="xl" group={chat.isGroup} online={chat.online.value} />
+        <ChatAvatar chat={chat} size="xl" />
         <h3>{chat.name.value}</h3>
       </div>
       {chat.conversation !== undefined && (
         <section aria-label={t('panels-this-chat')}>
-          <Switch label={t('panels-mute')} on={chat.muted.value} set={(on) => flag({ mute: on })} />
+          {!chat.isNotes && <MuteSetting app={app} chat={chat} />}
           <MentionSwitch app={app} chat={chat} />
           <Switch label={t('panels-pin-to-top')} on={chat.pinned.value} set={(on) => flag({ pin: on })} />
           <Switch label={t('panels-archive')} on={chat.archived.value} set={(on) => flag({ archive: on })} />
           <TimerSetting app={app} chat={chat} />
+          <button type="button" class="row-button" onClick={() => void markUnread(app, chat)}>
+            <Icon name="unread" /> {t('panels-mark-unread')}
+          </button>
         </section>
       )}
       {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}

@@ -1,7 +1,8 @@
 /** Small parts that many components use. */
 
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import type { Chat } from '../model/chat.js';
 import { colourOf, initials } from '../model/format.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
@@ -13,6 +14,20 @@ export function Avatar(props: { name: string; size?: 's' | 'm' | 'l' | 'xl'; gro
     <span class={`avatar avatar-${size} colour-${colourOf(name)}${group ? ' avatar-group' : ''}`} aria-hidden="true">
       {initials(name)}
       {online && <span class="avatar-online" />}
+    </span>
+  );
+}
+
+/** The picture of a chat. */
+export function ChatAvatar({ chat, size = 'm' }: { chat: Chat; size?: 's' | 'm' | 'xl' }): JSX.Element {
+  if (chat.isNotes) return <NotesAvatar size={size} />;
+  return <Avatar name={chat.name.value} size={size} group={chat.isGroup} online={chat.online.value} />;
+}
+
+export function NotesAvatar({ size = 'm' }: { size?: 's' | 'm' | 'xl' }): JSX.Element {
+  return (
+    <span class={`avatar avatar-${size} avatar-icon`}>
+      <Icon name="note" size={{ s: 18, m: 22, xl: 40 }[size]} />
     </span>
   );
 }

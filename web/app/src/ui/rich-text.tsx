@@ -86,6 +86,7 @@ export function styled(piece: Piece, me: string): ComponentChild {
       </bdi>
     );
   }
+  if (piece.mentions_all) drawn = <bdi class="mention is-me">{text}</bdi>;
   if (strike) drawn = <s>{drawn}</s>;
   if (italic) drawn = <em>{drawn}</em>;
   return bold ? <strong>{drawn}</strong> : drawn;

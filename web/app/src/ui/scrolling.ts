@@ -178,5 +178,5 @@ function markRead(app: App, chat: Chat, box: HTMLElement): void {
   const seq = Number(row?.dataset.seq ?? 0);
   const seen = !has_newer && seq === newest ? Math.max(seq, last_seq) : seq;
   const waiting = items.find((item) => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read.value);
-  app.readUpTo(chat, Math.min(seen, (waiting?.seq ?? Infinity) - 1));
+  void app.readUpTo(chat, Math.min(seen, (waiting?.seq ?? Infinity) - 1));
 }

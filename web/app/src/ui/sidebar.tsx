@@ -20,10 +20,12 @@ import { FoundColleagues, type Narrowing, SearchField, SearchFilters, useFurther
 import { MoveOffer } from './moved.js';
 import { NewDeviceNotice } from './new-device.js';
 import { NotificationOffer } from './notifications.js';
-import { Avatar, IconButton } from './parts.js';
+import { ChatAvatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
+import { QuietBanner } from './quiet.js';
 import { RecoveryNotice } from './recovery.js';
 import { Hits, useSearch } from './search.js';
+import { UnreadFilter, UnreadSummary } from './unread.js';
 import { WeakPasswordNotice } from './weak-password.js';
 
 export function Sidebar({ app }: { app: App }) {
@@ -51,11 +53,16 @@ export function Sidebar({ app }: { app: App }) {
         <IconButton icon="settings" label={t('list-settings')} onClick={() => (app.panel.value = 'settings')} />
         <IconButton icon="compose" label={t('list-new-chat')} class="accent" onClick={() => (app.dialog.value = 'newChat')} />
       </header>
-      <SearchField app={app} openFirst={() => list.current?.querySelector<HTMLElement>('.chat-row, .hit')?.click()} />
+      <div class="list-tools">
+        <SearchField app={app} openFirst={() => list.current?.querySelector<HTMLElement>('.chat-row, .hit')?.click()} />
+        {typed === '' && <UnreadFilter app={app} />}
+      </div>
+      {typed === '' && app.onlyUnread.value && <UnreadSummary app={app} />}
       {results && <SearchFilters app={app} narrowing={narrowing} narrow={narrow} />}
       <Banner app={app} />
       <CatchingUp app={app} />
       {!app.open.value && <BusyBanner app={app} />}
+      <QuietBanner app={app} />
       <NewDeviceNotice app={app} />
       <MoveOffer app={app} />
       <NotificationOffer app={app} />
@@ -71,7 +78,7 @@ export function Sidebar({ app }: { app: App }) {
           </div>
         )}
         <FoundColleagues users={colleagues} open={(user) => choose(app, app.chatWith(user))} />
-        {results ? <Hits app={app} text={typed} results={results} hasChats={chats.length + colleagues.length > 0} /> : chats.length === 0 && <Nothing app={app} />}
+        {results ? <Hits app={app} text={typed} results={results} hasChats={chats.length + colleagues.length > 0} /> : chats.length === 0 && !app.onlyUnread.value && <Nothing app={app} />}
       </div>
       {(app.hasArchived.value || app.showArchived.value) && (
         <button type="button" class="archive-link" onClick={() => (app.showArchived.value = !app.showArchived.value)}>
@@ -120,11 +127,11 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
     <div role="listitem">
       <button
         type="button"
-        class={`chat-row${isOpen ? ' is-open' : ''}${unread > 0 ? ' has-unread' : ''}`}
+        class={`chat-row${isOpen ? ' is-open' : ''}${chat.isUnread ? ' has-unread' : ''}`}
         aria-current={isOpen ? 'true' : undefined}
         onClick={() => choose(app, chat)}
       >
-        <Avatar name={name} group={chat.isGroup} online={chat.online.value} />
+        <ChatAvatar chat={chat} />
         <span class="chat-row-text">
           <span class="chat-row-line">
             <span class="chat-row-name">{name}</span>
@@ -139,6 +146,7 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
                 @
               </span>
             )}
+            {unread === 0 && chat.markedUnread.value && <span class="badge badge-mark" role="img" aria-label={t('list-marked-unread')} />}
             {unread > 0 && (
               <span class={`badge${chat.muted.value ? ' badge-quiet' : ''}`} aria-label={t('list-unread', { count: unread })}>
                 {unread > 99 ? '99+' : unread}

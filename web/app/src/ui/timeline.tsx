@@ -23,6 +23,7 @@ import { Lines, LostByServer, placeOf, Refused, Row, Separators } from './messag
 import { IconButton } from './parts.js';
 import { rich } from './rich.js';
 import { useScrolling } from './scrolling.js';
+import { ToMention } from './unread.js';
 import { Viewer } from './viewer.js';
 import { Wait } from './wait.js';
 
@@ -99,6 +100,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
       {timeline.move.value?.isRead && <Progress app={app} chat={chat} />}
       {!isAtEnd && (
         <div class="to-end">
+          <ToMention app={app} chat={chat} />
           {chat.unread > 0 && <span class="badge">{chat.unread > 99 ? '99+' : chat.unread}</span>}
           <IconButton icon="down" label={t('chat-to-newest')} onClick={() => app.toEnd(chat)} />
         </div>
@@ -137,6 +139,7 @@ function Top({ app, chat }: Props): JSX.Element {
   if (lacksOlder && fetching && app.state.value.status === 'connecting') return <p class="change">{t('chat-older-offline')}</p>;
   if (loading || (lacksOlder && items.length === 0)) return <Skeletons />;
   if (lacksOlder) return <span class="spinner spinner-line" aria-hidden="true" />;
+  if (chat.isNotes) return <p class="beginning">{t('chat-notes-beginning')}</p>;
   const isStranger = chat.user !== undefined && chat.user !== app.user && isUnlisted(chat.user) && !isAnswered(chat);
   const begun = chat.isGroup ? 'chat-beginning-of-group' : 'chat-beginning';
   return (

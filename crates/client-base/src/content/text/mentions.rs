@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use iris_types::UserId;
+use iris_types::{MENTION_OF_ALL, UserId};
 
 use super::Piece;
 use super::edges::is_latin;
@@ -13,6 +13,20 @@ use super::styles::Styles;
 pub fn member_named<'a>(typed: &UserId, members: &[&'a UserId]) -> Option<&'a UserId> {
     let alike = members.iter().filter(|member| member.as_str().eq_ignore_ascii_case(typed.as_str()));
     alike.min_by_key(|member| **member != typed).copied()
+}
+
+/// Returns `true` for the name that means all members of a group, unless one of them has it.
+#[must_use]
+pub fn is_all(typed: &UserId) -> bool {
+    typed.as_str().eq_ignore_ascii_case(MENTION_OF_ALL)
+}
+
+/// Turns each `@all` into a mention of all members. Returns `true` if there is one.
+pub fn mark_mentions_of_all(pieces: &mut [Piece]) -> bool {
+    for piece in pieces.iter_mut() {
+        piece.mentions_all = piece.mention.take_if(|typed| is_all(typed)).is_some();
+    }
+    pieces.iter().any(|piece| piece.mentions_all)
 }
 
 /// Lets each mention name a member, and turns those that name none into text.
@@ -26,7 +40,9 @@ pub fn resolve_mentions(pieces: &mut Vec<Piece>, members: &[&UserId]) {
     }
     pieces.dedup_by(|next, piece| {
         let style = |it: &Piece| (it.bold, it.italic, it.strike, it.quote);
-        let is_text = |it: &Piece| !it.code && !it.block && it.mention.is_none() && it.link.is_none();
+        let is_text = |it: &Piece| {
+            !it.code && !it.block && it.mention.is_none() && !it.mentions_all && it.link.is_none()
+        };
         let continues = is_text(piece) && is_text(next) && style(piece) == style(next);
         if continues {
             piece.text.push_str(&next.text);

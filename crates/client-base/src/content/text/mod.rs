@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 
 use iris_types::UserId;
 
-pub use self::mentions::{member_named, resolve_mentions};
+pub use self::mentions::{is_all, mark_mentions_of_all, member_named, resolve_mentions};
 use self::styles::Styles;
 
 /// A part of a text with one style. It is text, never markup, and may contain any character. The line breaks around a block
@@ -41,6 +41,8 @@ pub struct Piece {
     /// The user whom the piece names. Its text is then `@` and the name, perhaps with other capitals. In a timeline the user is a
     /// member of the conversation, if the device knows the members. Otherwise the user need not exist.
     pub mention: Option<UserId>,
+    /// `true` for `@all` in a message that has notified all members of its group.
+    pub mentions_all: bool,
     /// The address to which the piece leads. Its scheme is `http`, `https`, `mailto` or `tel`.
     pub link: Option<String>,
 }

@@ -49,6 +49,9 @@ impl App {
             SlashCommand::Block { user: Some(user), on } => self.set_block(user, on),
             SlashCommand::Blocked => self.list_blocked(),
             SlashCommand::Next => self.open_unread(),
+            SlashCommand::Mentioned => self.list_mentions(),
+            SlashCommand::MarkAllRead => self.mark_all_read(),
+            SlashCommand::Quiet(command) => self.quiet_command(command),
             SlashCommand::Archived => {
                 self.shows_archived = !self.shows_archived;
                 self.show_notice(t!("archived-shown", on = self.shows_archived));
@@ -81,6 +84,8 @@ impl App {
             (SlashCommand::Timer(seconds), _) => _ = self.send_to_open(Draft::timer(seconds), None),
             (SlashCommand::Resend, _) => self.resend(id),
             (SlashCommand::Discard, _) => self.discard(id),
+            (SlashCommand::MarkUnread, _) => self.mark_unread(id),
+            (SlashCommand::MuteFor(seconds), _) => self.mute_for(target, seconds),
             (SlashCommand::Flag { mask, on }, _) => {
                 let values = if on { mask } else { Flags::default() };
                 self.change(Request::SetFlags(SetFlags { target, mask, values }), t!("done"));
@@ -103,7 +108,7 @@ impl App {
         }
     }
 
-    fn change(&mut self, question: impl Into<Query>, done: String) {
+    pub(super) fn change(&mut self, question: impl Into<Query>, done: String) {
         self.ask(question, Purpose::Change(done));
     }
 
@@ -121,16 +126,6 @@ impl App {
         let best = order.iter().filter_map(distance).min();
         order.retain(|id| best.is_some() && distance(id) == best);
         order
-    }
-
-    fn open_unread(&mut self) {
-        let unread = |id: &ConversationId| {
-            self.open != Some(*id) && self.threads.get(id).is_some_and(|thread| thread.unread > 0)
-        };
-        match self.order().into_iter().find(unread) {
-            Some(id) => self.open_conversation(id),
-            None => self.show_notice(t!("all-read")),
-        }
     }
 }
 

@@ -53,6 +53,7 @@ impl App {
                     self.panel = Some(Panel::settings(settings));
                 }
             }
+            ClientEvent::QuietHours { hours, at, .. } => self.take_quiet_hours(*hours, at, &purpose),
             ClientEvent::GroupCreated { group, .. } => self.open_target(Target::Group(group)),
             ClientEvent::GroupChanged { seq: None, .. } => self.show_notice(t!("unchanged")),
             ClientEvent::GroupChanged { .. } | ClientEvent::Done { .. } => {

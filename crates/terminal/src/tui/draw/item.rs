@@ -149,8 +149,8 @@ fn style_of(piece: &Piece, me: &UserId) -> Style {
         (piece.italic || piece.quote, Style::new().italic()),
         (piece.strike, Style::new().crossed_out()),
         (piece.code || piece.block, Style::new().cyan()),
-        (piece.mention.is_some(), Style::new().light_blue().bold()),
-        (piece.mention.as_ref() == Some(me), Style::new().reversed()),
+        (piece.mention.is_some() || piece.mentions_all, Style::new().light_blue().bold()),
+        (piece.mention.as_ref() == Some(me) || piece.mentions_all, Style::new().reversed()),
     ];
     styles
         .into_iter()

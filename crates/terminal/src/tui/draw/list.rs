@@ -51,7 +51,7 @@ fn name_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
     for (flag, mark) in
         [(Flags::PINNED, "^"), (Flags::MUTED, "~"), (Flags::ARCHIVED, "a"), (Flags::BLOCKED, "x")]
     {
-        if thread.flags.has(flag) {
+        if thread.flags.at(app.server_time()).has(flag) {
             flags.push_str(mark);
         }
     }
@@ -67,6 +67,7 @@ fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
     let is_mentioned = thread.mention > thread.read;
     let mark = if is_mentioned { "@" } else { "" };
     let badge = match thread.unread {
+        0 if thread.flags.has(Flags::MARKED_UNREAD) => " • ".to_owned(),
         0 => " ".to_owned(),
         count @ 1..=999 => format!(" {mark}{count} "),
         _ => format!(" {mark}999+ "),
@@ -83,7 +84,7 @@ fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
     let text = cut(&text, room);
     let gap = " ".repeat(room.saturating_sub(width(&text)));
     let text = if is_live { Span::from(text).fg(Color::Green) } else { Span::from(text).dim() };
-    let badge = match (thread.unread, thread.flags.has(Flags::MUTED) && !is_mentioned) {
+    let badge = match (thread.unread, thread.flags.at(app.server_time()).has(Flags::MUTED) && !is_mentioned) {
         (0, _) => Span::from(badge),
         (_, true) => Span::from(badge).dim(),
         (_, false) => Span::from(badge).bold().fg(Color::Black).bg(Color::Green),

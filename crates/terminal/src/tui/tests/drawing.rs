@@ -209,7 +209,7 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
 
 #[test]
 fn help_names_every_command() {
-    let mut screen = TestScreen::new(100, 90);
+    let mut screen = TestScreen::new(100, 110);
     screen.line("/help");
     for (name, ..) in crate::tui::slash::commands() {
         assert!(screen.shows(&format!("/{name}")), "{name}");
@@ -217,7 +217,7 @@ fn help_names_every_command() {
     let mut small = TestScreen::new(80, 24);
     small.line("/help");
     assert!(small.shows("Enter  send") && !small.shows("/reset"));
-    (0..9).for_each(|_| small.key(KeyCode::PageDown));
+    (0..12).for_each(|_| small.key(KeyCode::PageDown));
     assert!(small.shows("/reset"), "{:#?}", small.rows());
 }
 
