@@ -142,6 +142,13 @@ class Client:
         """Sets all of this user's reactions to a message."""
         return await self._enqueue("react", {**_pointer(message), "emoji": emoji})
 
+    async def send_poll(
+        self, question: str, options: Iterable[str], *, to: str | None = None, group: str | None = None, multiple: bool = False
+    ) -> Sending:
+        """Sends a poll with 2 to 8 options. With `multiple`, each user may vote for several. Votes are the reactions 1️⃣ to 8️⃣."""
+        poll = {"question": question, "options": list(options), "multiple": multiple}
+        return await self._enqueue("send", _given(to=to, group=group, poll=poll))
+
     async def send_file(
         self,
         path: Path,

@@ -61,10 +61,10 @@ mod watch;
 pub use iris_client_base::{
     Content, ContentError, Details, Draft, ErasedMessage, Failure, FileInfo, FileOpener, FileSealer,
     MemoryDatabase, MessageName, MessageNumber, NewMessage, NoticeBlock, NoticeSection, Now, Outcome,
-    OwnMessage, Piece, QueryNumber, Recognised, Reference, Restored, Scan, SettledMessage, ShownNotice,
+    OwnMessage, Piece, Poll, QueryNumber, Recognised, Reference, Restored, Scan, SettledMessage, ShownNotice,
     StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage, clean_file_name,
     is_forwarded, is_hidden, is_kept, is_relation, limit_of, link_pieces, mentions, picture_type, pieces,
-    replace_lone_surrogates, safe_media_type, show,
+    poll_of, replace_lone_surrogates, safe_media_type, show,
 };
 pub use iris_client_keys::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
@@ -72,8 +72,8 @@ pub use iris_client_keys::{
     OwnDevice, Trust, WaitReason,
 };
 pub use iris_client_timeline::{
-    Anchor, ChatSummary, Doubt, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch,
-    Sending, TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
+    Anchor, ChatSummary, Doubt, Hit, Item, ItemKind, MessageItem, PollOption, PollResult, Quote, QuoteState,
+    Reaction, SearchBatch, Sending, TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
 };
 pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 

@@ -2,7 +2,9 @@
 
 use std::num::NonZeroU64;
 
-use iris_client_core::{ConversationsQuery, HistoryQuery, MessageNumber, NewGroup, Query, RosterQuery};
+use iris_client_core::{
+    ConversationsQuery, Draft, HistoryQuery, MessageNumber, NewGroup, Query, RosterQuery,
+};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{
     Audience, DeviceLabel, Flags, GroupChange, MessageId, Role, Seq, SettingsChange, Timestamp, UserId,
@@ -32,6 +34,7 @@ pub(crate) struct Send {
     durability: Option<String>,
     reply_to: Option<Pointer>,
     forwarded: Option<bool>,
+    poll: Option<crate::PollFields>,
     #[cfg_attr(test, ts(as = "Option<crate::FileFields>"))]
     file: Option<Value>,
 }
@@ -322,11 +325,25 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
 impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
+        if let Some(poll) = self.poll.clone() {
+            return self.with_poll(&poll, id);
+        }
         if self.reply_to.is_some() || self.file.is_some() || self.forwarded == Some(true) {
             return self.with_content(id);
         }
         let body =
             body(Content { text: self.text, kind: self.kind, bytes: self.bytes, ..Content::default() })?;
+        let durability = durability(self.durability.as_deref())?;
+        Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
+    }
+
+    fn with_poll(self, poll: &crate::PollFields, id: Option<MessageId>) -> Result<Command, BadCommand> {
+        let has_body =
+            self.text.is_some() || self.kind.is_some() || self.bytes.is_some() || self.file.is_some();
+        if has_body || self.reply_to.is_some() || self.forwarded == Some(true) {
+            return Err(bad("poll", "it goes with no text, kind, bytes, file, reply_to or forwarded"));
+        }
+        let body = Draft::poll(&poll.parse()?)?;
         let durability = durability(self.durability.as_deref())?;
         Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
     }

@@ -21,6 +21,7 @@ mod file;
 mod hooks;
 mod losses;
 pub mod machine;
+mod poll;
 mod quiet_hours;
 mod stored;
 mod timeline;
@@ -40,6 +41,7 @@ pub use event::{
 };
 pub use file::FileFields;
 pub use losses::{BroughtBack, LossEnded, Losses, Lost, Repeated};
+pub use poll::PollFields;
 pub use quiet_hours::{QuietHours, QuietSpan, ZoneOffset};
 pub use stored::{
     InvalidRow, UnsentRow, With, known_target, settled_send, stored_message, undelivered_entry,

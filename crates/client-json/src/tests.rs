@@ -398,6 +398,7 @@ fn a_reference_survives_a_bad_command() {
         json!({"send": {"to": "bob", "kind": 7, "bytes": "00", "reply_to": {"outbox_number": 1}}}),
         json!({"send": {"to": "bob", "text": "x", "reply_to": {"from": "bob"}}}),
         json!({"edit": {"with": "bob", "message": {"outbox_number": 1}}}),
+        json!({"send": {"to": "bob", "text": "x", "poll": {"question": "?", "options": ["a", "b"]}}}),
         json!({"send": {"to": "bob", "text": "x", "forwarded": true, "reply_to": {"outbox_number": 1}}}),
         json!({"delete": {"with": "bob", "message": {"outbox_number": 1}, "text": "x"}}),
         json!({"timer": {"with": "bob"}}),

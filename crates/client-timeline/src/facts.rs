@@ -2,7 +2,7 @@
 
 use std::task::Poll;
 
-use iris_client_base::{Content, MessageName};
+use iris_client_base::{Content, MessageName, poll_of};
 use iris_types::limits::QUERIES_MAX;
 use iris_types::{MessageId, Seq, Target, Timestamp};
 
@@ -20,6 +20,8 @@ pub struct TargetFacts {
     /// `true` for the notice of a webhook, which can only be deleted.
     pub is_notice: bool,
     pub has_file: bool,
+    /// `true` for a poll that no older client has turned into a text by an edit.
+    pub is_poll: bool,
     pub edits: Vec<(Seq, MessageId)>,
     /// Greatest version of an edit, 0 if there is none.
     pub edit_version: u64,
@@ -111,6 +113,7 @@ impl Transaction<'_> {
                 Content::of(&message.entry.body),
                 Some(Content::Message { file: Some(_), .. })
             ),
+            is_poll: edits.is_empty() && poll_of(&message.entry.body).is_some(),
             edits: edits.iter().filter(|edit| edit.base == base).map(|edit| (edit.seq, edit.id)).collect(),
             edit_version: edits.iter().map(version).max().unwrap_or(0),
             has_doubtful_edit: edits.last().is_some_and(|edit| edit.is_doubtful),

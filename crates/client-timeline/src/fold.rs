@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use iris_client_base::{Content, Reference, is_forwarded};
+use iris_client_base::{Content, Reference, is_forwarded, poll_of};
 use iris_types::{Body, BodyKind, UserId};
 
-use super::item::{Doubt, ItemKind, MessageItem, Reaction};
+use super::item::{Doubt, ItemKind, MessageItem, PollResult, Reaction};
 use super::relations::Relations;
 use super::rows::{Legibility, is_doubtful};
 
@@ -35,13 +35,17 @@ pub(super) fn fold(author: &UserId, body: &Body, relations: &Relations) -> Folde
     let mut versions = relations.edits.iter().rev().filter_map(|edit| edit.texts.first());
     let edited = versions.next();
     let doubt = doubt(body, relations);
+    let reactions = reactions(relations);
+    // Only an older client edits a poll. It becomes a text, so that no vote stands beside words for which it was not given.
+    let poll = poll_of(body).filter(|_| edited.is_none());
     let message = MessageItem {
         earlier_text: (doubt == Some(Doubt::Edit)).then(|| versions.next().unwrap_or(&text).clone()),
         text: edited.cloned().unwrap_or(text),
         file,
         is_forwarded: is_forwarded(body),
         is_edited: edited.is_some(),
-        reactions: reactions(relations),
+        poll: poll.map(|poll| PollResult::new(&poll, &reactions)),
+        reactions,
         doubt,
         ..MessageItem::default()
     };

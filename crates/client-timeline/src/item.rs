@@ -80,7 +80,10 @@ pub struct MessageItem {
     pub reply_to: Option<Quote>,
     pub file: Option<FileInfo>,
     pub is_edited: bool,
+    /// All reactions, also the votes of a poll.
     pub reactions: Vec<Reaction>,
+    /// Set for a poll, whose question and numbered options are also the text.
+    pub poll: Option<PollResult>,
     /// The reason for [`Item::is_doubtful`].
     pub doubt: Option<Doubt>,
     /// With [`Doubt::Edit`]: the last version of the text that is beyond doubt, with its markers.
@@ -107,6 +110,26 @@ pub enum Doubt {
 pub struct Reaction {
     pub emoji: String,
     pub users: Vec<UserId>,
+}
+
+/// A poll with its votes.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PollResult {
+    pub question: String,
+    pub options: Vec<PollOption>,
+    /// `true` if each user may vote for several options. Otherwise only a user's lowest option counts.
+    pub is_multiple: bool,
+}
+
+/// An option of a poll, and the users whose votes for it count, ascending by name.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PollOption {
+    pub text: String,
+    /// The reaction that votes for this option.
+    pub emoji: &'static str,
+    pub voters: Vec<UserId>,
 }
 
 /// The message to which a reply refers, as the timeline has it now.
@@ -201,5 +224,19 @@ impl fmt::Debug for MessageItem {
 impl fmt::Debug for Quote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Quote(from {}, {:?})", self.from, self.state)
+    }
+}
+
+/// Writes no text, because logs must not contain messages.
+impl fmt::Debug for PollResult {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(&self.options).finish()
+    }
+}
+
+/// Writes no text, because logs must not contain messages.
+impl fmt::Debug for PollOption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "PollOption({} votes)", self.voters.len())
     }
 }

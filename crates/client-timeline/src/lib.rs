@@ -74,7 +74,7 @@
 //! - `arrivals.rs`, `turn.rs`: the methods of [`Timeline`] that its caller uses. `jobs.rs`: the order of the work.
 //! - `table.rs`, `reads.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
 //! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `former.rs`, `leftovers.rs`: its changes.
-//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `sought.rs`, `facts.rs`, `current.rs`: its readers.
+//! - `fold.rs`, `poll.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `sought.rs`, `facts.rs`, `current.rs`: its readers.
 //! - `demand.rs`, `fetcher.rs`, `fetch.rs`, `withheld.rs`: history from the server.
 
 #![forbid(unsafe_code)]
@@ -98,6 +98,7 @@ mod keys;
 mod leftovers;
 mod messages;
 mod page;
+mod poll;
 mod reads;
 mod relations;
 mod rows;
@@ -114,7 +115,9 @@ pub use api::{
 };
 pub use current::{current_body, item_key};
 pub use facts::TargetFacts;
-pub use item::{Doubt, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
+pub use item::{
+    Doubt, Item, ItemKind, MessageItem, PollOption, PollResult, Quote, QuoteState, Reaction, Sending,
+};
 pub use jobs::Timeline;
 pub use sought::nfkd;
 pub use table::Outputs;

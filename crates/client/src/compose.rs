@@ -47,6 +47,18 @@ impl Client {
         self.compose(to.into(), Draft::reaction(message, emoji)?).await
     }
 
+    /// Sends a poll with 2 to 8 options. With `is_multiple`, each user may vote for several. To vote, pass the result of
+    /// [`crate::MessageItem::reactions_after_vote`] to [`Self::react`].
+    pub async fn send_poll(
+        &self,
+        to: impl Into<Target>,
+        question: &str,
+        options: &[&str],
+        is_multiple: bool,
+    ) -> Result<MessageNumber, ComposeError> {
+        self.compose(to.into(), Draft::poll(question, options, is_multiple)?).await
+    }
+
     /// Deletes a message for everybody, with its edits and its file. The user has to be its author, or an admin of the group.
     pub async fn delete(
         &self,

@@ -21,6 +21,8 @@ mirror! {
         TooManyEdits,
         UploadGone,
         BeforeNewKeys,
+        Poll,
+        PollNotEditable,
     },
     from core::ContentError;
     into core::ContentError;
@@ -41,6 +43,8 @@ impl ContentError {
             Self::TooManyEdits => "too_many_edits",
             Self::UploadGone => "upload_gone",
             Self::BeforeNewKeys => "before_new_keys",
+            Self::Poll => "invalid_poll",
+            Self::PollNotEditable => "poll_not_editable",
         }
     }
 }
@@ -72,6 +76,15 @@ impl Draft {
     /// [`ContentError`] if the message is empty or too long.
     pub fn forwarded(text: &str, file: Option<FileInfo>) -> Result<Body, ContentError> {
         Ok(core::Draft::forwarded(text, file)?)
+    }
+
+    /// Returns a poll with 2 to 8 options. With `is_multiple`, each user may vote for several. It needs encryption.
+    ///
+    /// # Errors
+    /// [`ContentError::Poll`] if a text is blank, too long or has several lines, if two options are the same, or if there are
+    /// too few or too many.
+    pub fn poll(question: &str, options: &[&str], is_multiple: bool) -> Result<Body, ContentError> {
+        Ok(core::Draft::poll(&core::Poll::new(question, options, is_multiple)?)?)
     }
 
     /// Returns the edit that takes the caption from a file of this user. It fails later for a message without a file.

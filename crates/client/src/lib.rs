@@ -187,9 +187,9 @@ pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenErr
 pub use files::{MetadataFallback, NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
     Anchor, ChatSummary, Content, Details, Doubt, FileInfo, FileKey, FirstKey, Hit, InvitationSecret, Item,
-    ItemKind, KeyChange, LossCause, LostMessage, MessageItem, OLD_SERVER, Piece, Quote, QuoteState, Reaction,
-    RecoveryKey, Reference, SearchBatch, Sending, TimelineNotice, TimelinePage, TimelineQuery, mentions,
-    pieces,
+    ItemKind, KeyChange, LossCause, LostMessage, MessageItem, OLD_SERVER, Piece, Poll, PollOption,
+    PollResult, Quote, QuoteState, Reaction, RecoveryKey, Reference, SearchBatch, Sending, TimelineNotice,
+    TimelinePage, TimelineQuery, mentions, pieces,
 };
 pub use iris_types::files::FileRefusal;
 pub use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret, PostFault, RefusedPost};

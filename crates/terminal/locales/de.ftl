@@ -151,6 +151,10 @@ quote-deleted = eine gelöschte Nachricht
 quote-missing = eine Nachricht, die nicht auf diesem Gerät ist
 edited = (geändert)
 forwarded = Weitergeleitet
+poll-single = Umfrage: eine Antwort mit /vote
+poll-multiple = Umfrage: mehrere Antworten mit /vote
+type-vote = Tippe die Nummern deiner Antworten, oder keine, um deine Stimme zurückzunehmen.
+no-such-vote = Das ist keine Umfrage, oder sie hat diese Antwort nicht, oder sie erlaubt nur eine.
 queued = in der Warteschlange
 undelivered = nicht zugestellt
 lost-by-server = vom Server verloren
@@ -268,7 +272,7 @@ help-keys =
     Hoch   letzte Nachricht ändern                   Strg-R  frühere Eingaben
     Tab    die Liste, oder Befehl, Name oder @Name ergänzen
     Umschalt-Tab           eine Nachricht mit Hoch und Runter wählen, dann:
-                           r antworten, e ändern, d löschen, f weiterleiten,
+                           r antworten, e ändern, d löschen, f weiterleiten, v abstimmen,
                            s Datei speichern, w wer sie gelesen hat, Enter zum Zitat,
                            1 👍  2 ❤️  3 😂  4 😮  5 😢  6 🙏  + anderes Emoji
     Strg-N, Strg-P         nächster, voriger Chat
@@ -301,6 +305,8 @@ command-mark = diesen Chat als ungelesen markieren, oder alle als gelesen
 command-search = in allen Chats auf diesem Gerät suchen
 command-reply = auf die letzte Nachricht antworten
 command-react = auf die letzte Nachricht reagieren, oder das zurücknehmen
+command-poll = eine Umfrage; ein + vor der Frage erlaubt mehrere Antworten
+command-vote = abstimmen; ohne Nummer die Stimme zurücknehmen
 command-edit = deine letzte Nachricht ändern
 command-delete = deine letzte Nachricht für alle löschen
 command-forward = die letzte Nachricht an einen Chat der Liste senden
@@ -489,6 +495,8 @@ sdk-error-invalid_timer = die Zeit liegt zwischen 1 Stunde und 90 Tagen
 sdk-error-not_supported = das braucht Ende-zu-Ende-Verschlüsselung und einen fertig aktualisierten Server: Sende stattdessen Text
 sdk-error-unknown_message = die Nachricht gibt es nicht, oder sie wurde gelöscht oder ist verschwunden
 sdk-error-before_new_keys = die Nachricht ist älter als die neuen Schlüssel: Niemand kann sie bearbeiten, und alles andere braucht eine Freigabe der früheren Nachrichten
+sdk-error-invalid_poll = eine Umfrage hat eine Frage mit bis zu 300 Zeichen und 2 bis 8 verschiedene Antworten mit bis zu 100, jede in einer Zeile
+sdk-error-poll_not_editable = eine Umfrage lässt sich nicht ändern: Lösche sie und erstelle eine neue
 sdk-error-too_many_edits = die Nachricht wurde zu oft geändert: Lösche sie und sende eine neue
 sdk-error-upload_gone = der Server hat die hochgeladene Datei verworfen, nach zwei Tagen oder bei einer Wiederherstellung: Sende sie noch einmal
 sdk-error-file_unreadable = die Datei lässt sich nicht lesen ({$detail})

@@ -142,6 +142,10 @@ quote-deleted = a deleted message
 quote-missing = a message that is not on this device
 edited = (edited)
 forwarded = Forwarded
+poll-single = poll: /vote for one
+poll-multiple = poll: /vote for several
+type-vote = Type the numbers of your options, or none to take your vote back.
+no-such-vote = That is no poll, or it has no such option, or it takes only one.
 queued = queued
 undelivered = not delivered
 lost-by-server = lost by the server
@@ -260,7 +264,7 @@ help-keys =
     Tab    the list, or complete a command, a name or an @name
     Shift-Tab              choose a message with Up and Down, then:
                            r reply, e edit, d delete, f forward, s save its file,
-                           w who has read it, Enter go to what it quotes,
+                           v vote, w who has read it, Enter go to what it quotes,
                            1 👍  2 ❤️  3 😂  4 😮  5 😢  6 🙏  + another emoji
     Ctrl-N, Ctrl-P         next, previous conversation
     PgUp, PgDn             older, newer messages     Ctrl-C  leave
@@ -292,6 +296,8 @@ command-mark = mark this conversation as unread, or all as read
 command-search = look in all conversations on this device
 command-reply = reply to the last message
 command-react = react to the last message, or take that back
+command-poll = ask; +QUESTION allows several answers
+command-vote = vote in a poll; without a number, take that back
 command-edit = edit your last message
 command-delete = delete your last message for everybody
 command-forward = send the last message to a conversation of the list

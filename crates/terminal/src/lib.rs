@@ -21,6 +21,7 @@ mod literal;
 mod local_time;
 mod losses;
 mod names;
+mod polls;
 pub mod recovery_file;
 mod refusal;
 pub mod session;

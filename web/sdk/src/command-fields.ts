@@ -2,7 +2,7 @@
 
 /** The commands of `docs/reference/chat-json.md`. */
 
-import type { Durability, FileInfo, Policy, Role } from './events.js';
+import type { Durability, FileInfo, Policy, Poll, Role } from './events.js';
 import type { QuietSpan, ZoneOffset } from './later-events.js';
 
 /** The fields of each command. The machine checks which of them go together. */
@@ -17,6 +17,7 @@ export interface CommandFields {
     durability?: Durability | undefined;
     reply_to?: Pointer | undefined;
     forwarded?: boolean | undefined;
+    poll?: Poll | undefined;
     file?: FileInfo | undefined;
   };
   history: {

@@ -51,6 +51,16 @@ export interface FileInfo {
   thumbnail?: string;
 }
 
+/** A question and its options. A vote is a reaction with the emoji 1️⃣ to 8️⃣. */
+export interface Poll {
+  /** One line of at most 300 characters. */
+  question: string;
+  /** 2 to 8 different lines of at most 100 characters. */
+  options: Array<string>;
+  /** Each user may vote for several options. */
+  multiple?: boolean;
+}
+
 /** A message of a conversation. */
 export interface Message extends Content, OldEntry {
   id: string;
@@ -66,6 +76,8 @@ export interface Message extends Content, OldEntry {
   reply_to?: MessageReference;
   /** With a file, `text` is its caption or else its name. */
   file?: FileInfo;
+  /** With a poll, `text` is its question and its numbered options. */
+  poll?: Poll;
   /** Users whom the text mentions. */
   mentions?: Array<string>;
   /** `true` if the text has `@all`, and that has notified all members of the group. */

@@ -44,6 +44,7 @@ export { loadMachine } from './machine.js';
 export type { NoticeTypes } from './notices.js';
 export type { Options, UnnamedOptions } from './options.js';
 export type { MessagePointer } from './pointer.js';
+export { isVote } from './polls.js';
 export { isQuiet, type Quiet } from './quiet-hours.js';
 export { newRecoveryKey } from './recovery.js';
 export type { Position, Timeline, TimelineQuestion, TimelineState } from './timeline.js';

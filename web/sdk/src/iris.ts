@@ -14,7 +14,7 @@ import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
 import { History } from './history.js';
 import type { Call, Calls } from './host.js';
-import type { ChatSummary, Hit, SearchBatch, TimelinePage } from './items.js';
+import type { ChatSummary, Hit, MessageItem, SearchBatch, TimelinePage } from './items.js';
 import { PAGE_ITEMS_MAX, WINDOW_ITEMS } from './limits.js';
 import type { Entry, PresenceState } from './events.js';
 import type { Load } from './later-events.js';
@@ -23,6 +23,7 @@ import { loadMachine } from './machine.js';
 import { Notices, type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer, pointerOf } from './pointer.js';
+import { reactionsAfterVote } from './polls.js';
 import { onReturn } from './returns.js';
 import { Quiet } from './quiet-hours.js';
 import { mentions, search } from './search.js';
@@ -259,6 +260,11 @@ export class Iris {
   /** Sets all of this user's reactions to a message: at most 8, or none. */
   async react(place: With, message: MessagePointer, emoji: readonly string[]): Promise<Sending> {
     return this.#sends.change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
+  }
+
+  /** Votes for exactly these options of a poll, of which the first is 0. An empty list takes the vote back. Other reactions stay. */
+  async vote(place: With, poll: MessageItem, options: readonly number[]): Promise<Sending> {
+    return this.react(place, poll, reactionsAfterVote(poll, this.user, options));
   }
 
   /** Deletes a message for everybody. Its author and the admins of its group may do so. */

@@ -27,7 +27,10 @@ export interface MessageItem extends ItemHead {
   mentions: Array<string>;
   /** A piece mentions all members of the group. */
   mentions_all?: true;
+  /** All reactions, also the votes of a poll. */
   reactions: Array<Reaction>;
+  /** Set for a poll, whose question and numbered options are also the text. */
+  poll?: PollResult;
   reply_to?: Quote;
   file?: FileInfo;
   edited?: true;
@@ -141,6 +144,22 @@ export interface Piece {
   mentions_all?: true;
   /** The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`. */
   link?: string;
+}
+
+/** A poll with its votes. */
+export interface PollResult {
+  question: string;
+  options: Array<PollOption>;
+  /** Each user may vote for several options. Otherwise only a user's lowest option counts. */
+  multiple: boolean;
+}
+
+/** An option of a poll, and the users whose votes for it count. */
+export interface PollOption {
+  text: string;
+  /** The reaction that votes for this option. */
+  emoji: string;
+  voters: Array<string>;
 }
 
 /** The message to which a reply refers, as the timeline has it now. */

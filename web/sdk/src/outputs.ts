@@ -2,7 +2,7 @@
 
 /** The outputs of the machine, and the content of the local database. */
 
-import type { Content, Durability, FileInfo, Refusal, Target, With } from './events.js';
+import type { Content, Durability, FileInfo, Poll, Refusal, Target, With } from './events.js';
 import type { MachineEvent, Outcome, SendReference } from './machine.js';
 import type { MessagePointer } from './pointer.js';
 
@@ -153,6 +153,7 @@ export interface Given {
   reply_to?: MessagePointer;
   forwarded?: boolean;
   file?: FileInfo;
+  poll?: Poll;
   message?: MessagePointer;
   emoji?: Array<string>;
   seconds?: number | null;

@@ -2,7 +2,7 @@
 
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption-events.js';
-import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Poll, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { MessagePointer } from './pointer.js';
 import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
@@ -34,6 +34,7 @@ export type {
   Message,
   MessageReference,
   Policy,
+  Poll,
   PresenceState,
   Receipts,
   Refusal,
@@ -55,6 +56,8 @@ type Send = Target & Content & {
   reply_to?: MessagePointer;
   /** Marks the message as one that passes on somebody's text or file. It needs encryption, and is no reply. */
   forwarded?: boolean;
+  /** Makes the message a poll, in place of a text. It needs encryption. */
+  poll?: Poll;
   /** Set by `Files.upload`. A file belongs to one message, so upload it again to forward it. */
   file?: FileInfo;
 };

@@ -14,6 +14,7 @@ use super::file::FileInfo;
 use super::file_name::clean_file_name;
 use super::media_type::{clean_media_type, picture_type};
 use super::model::{Content, Reference, are_reactions};
+use super::poll::{POLL_OPTIONS_MAX, Poll};
 use crate::MessageNumber;
 
 const TYPE: u64 = 0;
@@ -25,6 +26,7 @@ const LIFETIME: u64 = 5;
 const VERSION: u64 = 6;
 const EMOJI: u64 = 7;
 const FORWARDED: u64 = 8;
+const POLL: u64 = 9;
 const DRAFT_ATTRIBUTES: u64 = 100;
 const LIMIT: u64 = 101;
 
@@ -49,6 +51,9 @@ const FILE_WIDTH: u64 = 6;
 const FILE_HEIGHT: u64 = 7;
 const FILE_DURATION: u64 = 8;
 const FILE_THUMBNAIL: u64 = 9;
+
+const POLL_OPTIONS: u64 = 0;
+const POLL_MULTIPLE: u64 = 1;
 
 /// A value to be written.
 enum Value<'a> {
@@ -103,11 +108,18 @@ impl Content {
         write_map(fields)
     }
 
-    /// Returns the bytes with the keys that are no part of the content: the mark of a forwarded message, and a draft's attributes.
-    pub(super) fn to_bytes_with(&self, is_forwarded: bool, attributes: Option<&Attributes>) -> Vec<u8> {
+    /// Returns the bytes with the keys that are no part of the content: the mark of a forwarded message, a poll, and a
+    /// draft's attributes.
+    pub(super) fn to_bytes_with(
+        &self,
+        is_forwarded: bool,
+        poll: Option<&Poll>,
+        attributes: Option<&Attributes>,
+    ) -> Vec<u8> {
         let attributes = attributes.map(Attributes::encode);
         let mut fields = self.fields();
         fields.push((FORWARDED, is_forwarded.then_some(Value::Number(1))));
+        fields.push((POLL, poll.map(poll_value)));
         fields.push((DRAFT_ATTRIBUTES, attributes.as_deref().map(Value::Bytes)));
         write_map(fields)
     }
@@ -187,9 +199,22 @@ pub fn limit_of(body: &Body) -> Seq {
 /// Returns `true` if the author of the message in a body has passed on somebody's text or file, also after [`super::show`].
 #[must_use]
 pub fn is_forwarded(body: &Body) -> bool {
+    map_of(body).and_then(|map| map.number(FORWARDED).ok()?) == Some(1)
+}
+
+/// Returns the poll of the message in a body, also after [`super::show`]. A message with a malformed poll, or with a file, is
+/// an ordinary one.
+#[must_use]
+pub fn poll_of(body: &Body) -> Option<Poll> {
+    let map = map_of(body).filter(|map| map.optional(FILE).is_none())?;
+    read_poll(&map).ok()
+}
+
+/// Returns the content of a body as a map, also after [`super::show`].
+fn map_of(body: &Body) -> Option<Map<'_>> {
     let bytes =
         body.shown().map(|shown| &shown.content).or_else(|| body.kind().is_content().then(|| body.bytes()));
-    bytes.and_then(|bytes| Map::read(bytes).ok()?.number(FORWARDED).ok()?) == Some(1)
+    Map::read(bytes?).ok()
 }
 
 /// Returns the attributes that the bytes of a draft have, `None` if they are not derived yet.
@@ -200,6 +225,14 @@ pub(super) fn draft_attributes(bytes: &[u8]) -> Option<Attributes> {
 
 fn number_value(number: Option<u32>) -> Option<Value<'static>> {
     number.map(|number| Value::Number(number.into()))
+}
+
+fn poll_value(poll: &Poll) -> Value<'_> {
+    let options = poll.options().map(|(_, option)| Value::Text(option));
+    Value::Encoded(write_map(vec![
+        (POLL_OPTIONS, Some(Value::Array(options.collect()))),
+        (POLL_MULTIPLE, poll.is_multiple().then_some(Value::Number(1))),
+    ]))
 }
 
 fn reference_value(reference: &Reference) -> Value<'_> {
@@ -333,6 +366,18 @@ fn read_content(bytes: &[u8], is_draft: bool) -> Result<Content, Malformed> {
         TYPE_TIMER => Content::Timer { version: version()?, lifetime: map.number(LIFETIME)? },
         _ => Content::Unknown { target: map.reference(TARGET, is_draft)?, text: map.text()? },
     })
+}
+
+fn read_poll(message: &Map<'_>) -> Result<Poll, Malformed> {
+    let map = Map::read(message.required(POLL)?.input())?;
+    let mut list = map.required(POLL_OPTIONS)?;
+    let count = list.array()?.filter(|count| *count <= POLL_OPTIONS_MAX as u64).ok_or(Malformed)?;
+    let mut options = Vec::new();
+    for _ in 0..count {
+        options.push(list.str()?);
+    }
+    let is_multiple = map.number(POLL_MULTIPLE)? == Some(1);
+    Poll::of_message(message.required(TEXT)?.str()?, &options, is_multiple).ok_or(Malformed)
 }
 
 fn read_file(bytes: &[u8]) -> Result<FileInfo, Malformed> {

@@ -2,10 +2,11 @@
 
 use iris_types::{Attributes, Body, BodyKind, Seq, Timer, Timestamp};
 
-use super::cbor::{draft_attributes, is_forwarded};
+use super::cbor::{draft_attributes, is_forwarded, poll_of};
 use super::error::ContentError;
 use super::file::FileInfo;
 use super::model::{Content, Reference, are_reactions};
+use super::poll::Poll;
 
 /// Content that this device sends. Its functions return the body for a [`crate::NewMessage`].
 ///
@@ -18,6 +19,8 @@ pub struct Draft {
     pub attributes: Option<Attributes>,
     /// `true` for a message that passes on somebody's text or file. It is not in [`Content`], whose released variants cannot grow.
     pub is_forwarded: bool,
+    /// The poll whose text the message has. It is not in [`Content`] for the same reason.
+    pub poll: Option<Poll>,
 }
 
 impl Draft {
@@ -53,6 +56,15 @@ impl Draft {
         Self { is_forwarded: true, ..Self::new(content) }
             .to_body()
             .or_else(|_| Self::message(text, None, file))
+    }
+
+    /// Returns the message of a poll.
+    ///
+    /// # Errors
+    /// None so far.
+    pub fn poll(poll: &Poll) -> Result<Body, ContentError> {
+        let content = Content::Message { text: poll.text(), reply_to: None, file: None, lifetime: None };
+        Self { poll: Some(poll.clone()), ..Self::new(content) }.to_body()
     }
 
     /// Returns the edit that takes the caption from a file of this user. It fails later for a message without a file.
@@ -114,7 +126,12 @@ impl Draft {
             }
             _ => None,
         };
-        Self { content, attributes, is_forwarded: false }
+        Self { content, attributes, is_forwarded: false, poll: None }
+    }
+
+    /// Returns a draft of `content` that keeps the forwarding mark and the poll of the message in `body`.
+    pub fn replacing(body: &Body, content: Content) -> Self {
+        Self { is_forwarded: is_forwarded(body), poll: poll_of(body), ..Self::new(content) }
     }
 
     /// Returns the time at which a draft that was committed at `sent_at` disappears. `None` for other bodies.
@@ -152,17 +169,19 @@ impl Draft {
             content: Content::of(body)?,
             attributes: draft_attributes(body.bytes()),
             is_forwarded: is_forwarded(body),
+            poll: poll_of(body),
         })
     }
 
     pub fn to_body(&self) -> Result<Body, ContentError> {
-        let bytes = self.content.to_bytes_with(self.is_forwarded, self.attributes.as_ref());
+        let bytes =
+            self.content.to_bytes_with(self.is_forwarded, self.poll.as_ref(), self.attributes.as_ref());
         Body::new(BodyKind::DRAFT, bytes.into()).map_err(|_| ContentError::TooLong)
     }
 
     /// Returns the bytes that are encrypted.
     pub fn to_plaintext(&self) -> Vec<u8> {
-        self.content.to_bytes_with(self.is_forwarded, None)
+        self.content.to_bytes_with(self.is_forwarded, self.poll.as_ref(), None)
     }
 
     /// Returns the body that the readers of a complete draft get. `limit` is the last message that a change does not reach.

@@ -2,6 +2,8 @@
 
 use iris_types::limits::{BODY_BYTES_MAX, EDITS_MAX, REACTION_BYTES_MAX, REACTIONS_MAX};
 
+use super::poll::{POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX};
+
 /// Reason why a reply, file, edit, reaction, deletion or timer is not sent. `Display` gives a sentence for the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ContentError {
@@ -33,6 +35,12 @@ pub enum ContentError {
         "this message is from before new keys: nobody can edit it, and all else needs a member who gives the earlier messages back"
     )]
     BeforeNewKeys,
+    #[error(
+        "a poll has a question of up to {POLL_QUESTION_CHARS_MAX} characters, and 2 to {POLL_OPTIONS_MAX} different options of up to {POLL_OPTION_CHARS_MAX}, each in one line"
+    )]
+    Poll,
+    #[error("a poll cannot be edited: delete it, and make a new one")]
+    PollNotEditable,
 }
 
 impl ContentError {
@@ -48,6 +56,8 @@ impl ContentError {
             Self::TooManyEdits => "too_many_edits",
             Self::UploadGone => "upload_gone",
             Self::BeforeNewKeys => "before_new_keys",
+            Self::Poll => "invalid_poll",
+            Self::PollNotEditable => "poll_not_editable",
         }
     }
 }

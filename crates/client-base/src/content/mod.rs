@@ -6,6 +6,7 @@
 //! - `shown.rs`: the form in which events carry content.
 //! - `text/`: formatting, links and mentions.
 //! - `notice.rs`: the parts of a webhook's notice.
+//! - `poll.rs`: the question and options of a poll.
 //! - `file.rs`, `file_name.rs`, `media_type.rs`: the parts of files that need no network or disk.
 
 mod cbor;
@@ -17,10 +18,11 @@ mod file_name;
 mod media_type;
 mod model;
 mod notice;
+mod poll;
 mod shown;
 mod text;
 
-pub use cbor::{is_forwarded, limit_of};
+pub use cbor::{is_forwarded, limit_of, poll_of};
 pub use deletion::Deletion;
 pub use draft::Draft;
 pub use error::ContentError;
@@ -29,6 +31,7 @@ pub use file_name::clean_file_name;
 pub use media_type::{picture_type, safe_media_type};
 pub use model::{Content, Reference};
 pub use notice::{NoticeBlock, NoticeSection, ShownNotice};
+pub use poll::{POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX, Poll};
 pub use shown::{
     Details, has_ended, is_custom, is_hidden, is_no_key_after_loss, is_relation, marked_as_doubtful,
     no_key_after_loss, placeholder, show, show_as,

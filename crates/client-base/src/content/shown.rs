@@ -4,9 +4,10 @@
 use bytes::Bytes;
 use iris_types::{Body, BodyKind, Shown, Timestamp, UserId};
 
-use super::cbor::{NO_CAPTION, is_forwarded};
+use super::cbor::{NO_CAPTION, is_forwarded, poll_of};
 use super::file::FileInfo;
 use super::model::{Content, Reference};
+use super::poll::Poll;
 use super::text::{is_all, member_named, mentions};
 
 /// All that a message of an event or of the history says beyond [`Body::as_text`].
@@ -23,6 +24,8 @@ pub struct Details {
     pub mentions_all: bool,
     /// `true` if the author has passed on somebody's text or file.
     pub forwarded: bool,
+    /// The question and the options that the text lists. The votes are in the item of the timeline.
+    pub poll: Option<Poll>,
     /// `true` if the history has given a later version of the text.
     pub edited: bool,
     /// The earlier of the ends that the author and the server have set.
@@ -41,6 +44,7 @@ impl Details {
             mentions_all: body.attributes().mentions_all && mentions.iter().any(is_all),
             mentions,
             forwarded: is_forwarded(body),
+            poll: poll_of(body),
             text,
             reply_to,
             file,
@@ -144,7 +148,8 @@ pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
     };
     let shown = match Body::new(kind, text.into()) {
         Ok(text) if matches!(content, Content::Message { .. }) => {
-            let bytes = content.to_bytes_with(is_forwarded(body), None);
+            let poll = poll_of(body).filter(|_| edit.is_none());
+            let bytes = content.to_bytes_with(is_forwarded(body), poll.as_ref(), None);
             Ok(text.with_shown(Shown::new(bytes.into(), edit.is_some())))
         }
         Ok(text) => Ok(text),

@@ -10,7 +10,7 @@ use iris_types::{
 
 use crate::{
     ClientCore, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Now, Reference,
-    UnsentMessage, is_forwarded, mentions,
+    UnsentMessage, mentions,
 };
 
 /// Reason why a draft is not complete.
@@ -48,8 +48,7 @@ impl ClientCore {
             self.outbox.unsent_timer(to).unwrap_or_else(|| self.timer(to.conversation(&self.config.user)));
         match lifetime.and_then(|_| Content::of(body)) {
             Some(Content::Message { text, reply_to, file, .. }) => {
-                let draft = Draft::new(Content::Message { text, reply_to, file, lifetime });
-                Draft { is_forwarded: is_forwarded(body), ..draft }.to_body()
+                Draft::replacing(body, Content::Message { text, reply_to, file, lifetime }).to_body()
             }
             _ => Ok(body.clone()),
         }
@@ -186,6 +185,7 @@ impl ClientCore {
             Content::Edit { .. } if name.from != self.config.user => {
                 return Err(Incomplete::Failed(ErrorCode::NotAllowed.into()));
             }
+            Content::Edit { .. } if facts.is_poll => return Err(ContentError::PollNotEditable.into()),
             Content::Edit { text, .. } if text.is_empty() && !facts.has_file => {
                 return Err(ContentError::Empty.into());
             }
@@ -273,7 +273,9 @@ impl ClientCore {
 /// Returns the body for a server that knows no attributes. It would skip them silently, so only a text can go there.
 fn for_old_server(draft: Draft) -> Result<Body, Incomplete> {
     match draft.content {
-        Content::Message { text, reply_to: None, file: None, .. } => Ok(Draft::message(&text, None, None)?),
+        Content::Message { text, reply_to: None, file: None, .. } if draft.poll.is_none() => {
+            Ok(Draft::message(&text, None, None)?)
+        }
         _ => Err(ContentError::OldServer.into()),
     }
 }

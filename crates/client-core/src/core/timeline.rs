@@ -158,11 +158,7 @@ impl ClientCore {
             let mut attributes = Attributes::new();
             attributes.quiet = true;
             attributes.removes = places;
-            let draft = Draft {
-                content: Content::Deletion { target },
-                attributes: Some(attributes),
-                is_forwarded: false,
-            };
+            let draft = Draft { attributes: Some(attributes), ..Draft::new(Content::Deletion { target }) };
             if let Ok(body) = draft.to_body() {
                 // If the outbox is full, the leftovers stay on the server.
                 self.journal_work().send_follow_up(to, body, None);

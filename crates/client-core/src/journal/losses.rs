@@ -195,9 +195,7 @@ impl Work<'_> {
         };
         let kind = if body.kind().is_text() { BodyKind::TEXT } else { body.kind() };
         message.body = match Content::of(body).filter(|_| kind.is_content()) {
-            Some(content) => {
-                Draft { is_forwarded: crate::is_forwarded(body), ..Draft::new(content) }.to_body().ok()
-            }
+            Some(content) => Draft::replacing(body, content).to_body().ok(),
             None => Body::new(kind, body.bytes().clone()).ok(),
         };
         message.store(self.outputs);

@@ -6,6 +6,7 @@ mod clocks;
 mod encrypted;
 mod fetching;
 mod new_identities;
+mod polls;
 mod reading;
 mod texts;
 

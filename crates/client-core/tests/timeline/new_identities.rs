@@ -18,7 +18,7 @@ const CLOSED: &str = "(closed)";
 const OPEN: Policy = Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY);
 
 /// Lets the user of the device `lost` begin anew on another one, and returns that.
-fn start_over(world: &mut World, lost: usize) -> usize {
+pub(super) fn start_over(world: &mut World, lost: usize) -> usize {
     world.turn_off(lost);
     world.pass_ms(1_000);
     let name = world.devices[lost].user.to_string();
@@ -138,9 +138,7 @@ fn edit_that_waits_in_the_outbox_during_a_reset_fails() {
     world.pass_ms(1_000);
     world.carry_out(BOB, EncryptionQuery::ResetIdentity);
     let waiting = Content::Edit { target: earlier, version: began.0, text: "pay 9999".to_owned() };
-    let body = Draft { content: waiting, attributes: Some(Attributes::new()), is_forwarded: false }
-        .to_body()
-        .unwrap();
+    let body = Draft { attributes: Some(Attributes::new()), ..Draft::new(waiting) }.to_body().unwrap();
     let outcome = send(&mut world, BOB, &to("alice"), body);
     assert_eq!(outcome, Outcome::Failed(ContentError::BeforeNewKeys.into()));
     assert_eq!(shown(&mut world, BOB, &to("alice")), ["pay 1111"]);

@@ -145,6 +145,7 @@ impl EventCodec {
             content: Content::from(source.body),
             reply_to,
             file: details.file.as_ref().map(|file| Box::new(file.into())),
+            poll: details.poll.as_ref().map(|poll| Box::new(poll.into())),
             mentions: details.mentions.iter().map(ToString::to_string).collect(),
             mentions_all: details.mentions_all,
             forwarded: details.forwarded,

@@ -87,6 +87,9 @@ pub struct Message {
     /// With a file, `text` is its caption or else its name.
     #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
     pub file: Option<Box<FileFields>>,
+    /// With a poll, `text` is its question and its numbered options.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub poll: Option<Box<crate::PollFields>>,
     /// Users whom the text mentions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(type = "Array<string>"))]

@@ -1,8 +1,8 @@
 //! Converts items, and the notices about them, into JSON events.
 
 use iris_client_core::{
-    ChatSummary, ClientEvent, Content, Doubt, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, Quote,
-    QuoteState, Reaction, Sending, TimelineNotice, TimelinePage, link_pieces,
+    ChatSummary, ClientEvent, Content, Doubt, FileInfo, Hit, Item, ItemKind, MessageItem, Piece, PollOption,
+    PollResult, Quote, QuoteState, Reaction, Sending, TimelineNotice, TimelinePage, link_pieces,
 };
 use iris_types::hook::HookChange;
 use iris_types::{Body, Change, ConversationId, ConversationTitle, UserId};
@@ -153,6 +153,7 @@ fn message_kind(message: &MessageItem) -> items::ItemKind {
         mentions: names(&message.mentions),
         mentions_all: message.mentions_all,
         reactions: message.reactions.iter().map(Into::into).collect(),
+        poll: message.poll.as_ref().map(|poll| Box::new(poll.into())),
         reply_to: message.reply_to.as_ref().map(|quote| Box::new(quote.into())),
         file: message.file.as_ref().map(file_fields),
         edited: message.is_edited,
@@ -213,6 +214,21 @@ impl From<&Piece> for items::Piece {
 impl From<&Reaction> for items::Reaction {
     fn from(reaction: &Reaction) -> Self {
         Self { emoji: reaction.emoji.clone(), users: names(&reaction.users) }
+    }
+}
+
+impl From<&PollResult> for items::PollResult {
+    fn from(poll: &PollResult) -> Self {
+        let option = |option: &PollOption| items::PollOption {
+            text: option.text.clone(),
+            emoji: option.emoji.to_owned(),
+            voters: names(&option.voters),
+        };
+        Self {
+            question: poll.question.clone(),
+            options: poll.options.iter().map(option).collect(),
+            multiple: poll.is_multiple,
+        }
     }
 }
 

@@ -1,12 +1,12 @@
 //! The command that has made a message of the outbox, recovered from its content.
 
-use iris_client_core::{Content, is_forwarded};
+use iris_client_core::{Content, is_forwarded, poll_of};
 use iris_types::Body;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::Pointer;
-use crate::FileFields;
+use crate::{FileFields, PollFields};
 
 /// The fields of a command without its conversation, and its name unless that is `send`.
 #[derive(Default, Serialize)]
@@ -25,6 +25,8 @@ pub(crate) struct Given {
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<FileFields>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    poll: Option<PollFields>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional, type = "MessagePointer"))]
     message: Option<Pointer>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,7 +44,8 @@ pub(crate) fn given(body: &Body) -> Option<Value> {
     let mut given = Given { message: content.target().map(Pointer::from), ..Given::default() };
     match content {
         Content::Message { text, reply_to, file, .. } => {
-            given.text = Some(text);
+            given.poll = poll_of(body).as_ref().map(PollFields::from);
+            given.text = given.poll.is_none().then_some(text);
             given.reply_to = reply_to.as_ref().map(Pointer::from);
             given.forwarded = is_forwarded(body).then_some(true);
             given.file = file.as_ref().map(FileFields::from);

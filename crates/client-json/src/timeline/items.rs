@@ -65,7 +65,12 @@ pub enum ItemKind {
         #[serde(skip_serializing_if = "is_false")]
         #[cfg_attr(test, ts(optional, type = "true"))]
         mentions_all: bool,
+        /// All reactions, also the votes of a poll.
         reactions: Vec<Reaction>,
+        /// Set for a poll, whose question and numbered options are also the text.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        poll: Option<Box<PollResult>>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(test, ts(optional))]
         reply_to: Option<Box<Quote>>,
@@ -215,6 +220,26 @@ pub struct Quote {
 pub struct Reaction {
     pub emoji: String,
     pub users: Vec<String>,
+}
+
+/// A poll with its votes.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PollResult {
+    pub question: String,
+    pub options: Vec<PollOption>,
+    /// Each user may vote for several options. Otherwise only a user's lowest option counts.
+    pub multiple: bool,
+}
+
+/// An option of a poll, and the users whose votes for it count.
+#[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PollOption {
+    pub text: String,
+    /// The reaction that votes for this option.
+    pub emoji: String,
+    pub voters: Vec<String>,
 }
 
 /// Neighbouring items of a conversation, the oldest first. Unsent messages are the newest.

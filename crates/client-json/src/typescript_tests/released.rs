@@ -75,6 +75,7 @@ fn entries() -> Vec<String> {
         interface_of::<Content>("", &Object::of::<Content>().take(BODY)),
         interface_of::<MessageReference>("", &Object::of::<MessageReference>()),
         interface_of::<FileFields>("", &Object::of::<FileFields>()),
+        interface_of::<crate::PollFields>("", &Object::of::<crate::PollFields>()),
         interface_of::<Message>(" extends Content, OldEntry", &message),
         change(),
         alias_of::<Member>(&format!("Change & OldMember & {member}")),

@@ -36,6 +36,13 @@ fn message(body: Body) -> InboxMessage {
     InboxMessage { conversation: GROUP, seq: Seq(3), id: id(), from, with, origin: None, sent_at: AT, body }
 }
 
+fn poll() -> InboxMessage {
+    let poll = iris_client_core::Poll::new("Lunch?", &["Soup", "Rice"], false).unwrap();
+    let mut body = Draft::poll(&poll).unwrap();
+    iris_client_core::show(&mut body);
+    message(body)
+}
+
 /// Returns a reply with a file and an edit, as a database gets them.
 pub(crate) fn stored_messages() -> (InboxMessage, InboxMessage) {
     let body = |content: Content| Body::new(BodyKind::CONTENT, content.to_bytes().into()).unwrap();
@@ -60,6 +67,8 @@ pub(crate) fn client_events() -> Vec<ClientEvent> {
         items[0].flags = flags;
     }
     vec![
+        ClientEvent::Message { offset: Offset(5), message: poll() },
+        ClientEvent::Encryption(EncryptionEvent::Decrypted { number: DecryptedNumber(1), message: poll() }),
         ClientEvent::Message { offset: Offset(5), message: message.clone() },
         ClientEvent::Encryption(EncryptionEvent::Decrypted { number: DecryptedNumber(1), message }),
         ClientEvent::State { offset: Offset(5), state },

@@ -32,6 +32,7 @@ struct Message {
     unreadable: Option<String>,
     reply_to: Option<MessageReference>,
     file: Option<FileInfo>,
+    poll: Option<Poll>,
     mentions: Option<Vec<String>>,
     /// The text has `@all`, and that has notified all members of the group.
     mentions_all: Option<bool>,
@@ -48,6 +49,15 @@ struct Message {
 struct MessageReference {
     from: String,
     id: String,
+}
+
+/// The question and the options that the text lists. A vote is a reaction with the emoji 1️⃣ to 8️⃣.
+#[derive(ToSchema)]
+struct Poll {
+    question: String,
+    options: Vec<String>,
+    /// Each user may vote for several options. Otherwise only a user's lowest option counts.
+    multiple: Option<bool>,
 }
 
 /// The file of a message. All of it is the sender's word.

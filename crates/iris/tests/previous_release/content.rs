@@ -44,6 +44,25 @@ fn clients_of_the_latest_release_and_of_this_version_read_all_that_the_other_wri
 }
 
 #[test]
+fn client_of_0_3_reads_a_poll_and_votes_and_has_the_poll_after_its_upgrade() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let client =
+        |program| synced(Chat::spawn(client_of(program, &server, "bob", "d").args(["--json", "--changes"])));
+    let mut bob = client(Command::new(Release::LATEST.program()));
+    let mut alice = synced(start(&server, "alice", "new"));
+    let lunch = json!({"question": "Lunch?", "options": ["Soup", "Rice"]});
+    let poll = post(&mut alice, "alice", "send", json!({"to": "bob", "poll": lunch}));
+    hear(&mut bob, "Lunch?\n1️⃣ Soup\n2️⃣ Rice");
+    post(&mut bob, "bob", "react", json!({"with": "alice", "message": poll, "emoji": ["2️⃣"]}));
+    let has_vote = |page: &Value| page["items"][0]["poll"]["options"][1]["voters"] == json!(["bob"]);
+    timeline_when(&mut alice, &json!({"with": "bob"}), has_vote);
+    assert_calm(&[&alice, &bob]);
+    assert_eq!(bob.quit().1, Some(0));
+    timeline_when(&mut client(iris()), &json!({"with": "alice"}), has_vote);
+}
+
+#[test]
 fn client_of_0_2_chats_along_without_an_alarm_and_sees_all_after_its_upgrade() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));

@@ -5,18 +5,21 @@ use std::fmt::Display;
 
 use anyhow::{Context as _, Result};
 use iris_client::{
-    Anchor, Client, Item, MetadataFallback, NewFile, Reference, Target, TimelineQuery, UserId,
+    Anchor, Client, Item, MetadataFallback, NewFile, NewMessage, Reference, Target, TimelineQuery, UserId,
 };
 use iris_client_commands::Tally;
 use iris_stdio::print_line;
 use iris_types::limits::PAGE_ITEMS_MAX;
 
 use super::content::summary;
+use crate::polls;
 
 /// Name, arguments and description of each command.
-pub(super) const COMMANDS: [(&str, &str, &str); 10] = [
+pub(super) const COMMANDS: [(&str, &str, &str); 12] = [
     ("reply", "TEXT", "answer their latest message"),
     ("react", "[EMOJI]", "react to it; without emoji, take that back"),
+    ("poll", "QUESTION | OPTION | OPTION ...", "ask; +QUESTION allows several answers"),
+    ("vote", "[NUMBER ...]", "vote in the latest poll; without a number, take that back"),
     ("edit", "TEXT", "replace the text of your latest message"),
     ("delete", "", "delete that message for everybody"),
     ("timer", "TIME", "make new messages disappear: 8h, 7d, or off"),
@@ -62,6 +65,19 @@ impl Commands<'_> {
                 let message = self.latest("reacting to", |item| item.from != *self.user).await?;
                 let emoji = argument.split_whitespace().map(str::to_owned).collect();
                 client.react(self.target()?, reference(&message)?, emoji).await?;
+            }
+            "poll" => {
+                let body = iris_client_core::Draft::poll(&polls::parse_poll(required()?)?)?;
+                client.send(NewMessage::new(self.target()?, body)).await?;
+            }
+            "vote" => {
+                let options = polls::parse_votes(argument).with_context(|| usage(name))?;
+                let is_poll = |item: &Item| item.message().is_some_and(|message| message.poll.is_some());
+                let poll = self.latest("voting in", is_poll).await?;
+                let emoji =
+                    poll.message().and_then(|message| message.reactions_after_vote(self.user, &options));
+                let emoji = emoji.context("that poll has no such option, or takes only one")?;
+                client.react(self.target()?, reference(&poll)?, emoji).await?;
             }
             "edit" => {
                 let text = required()?;

@@ -12,7 +12,7 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 52] = [
+const COMMANDS: [(&str, &str); 54] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -21,6 +21,8 @@ const COMMANDS: [(&str, &str); 52] = [
     ("search", "TEXT"),
     ("reply", ""),
     ("react", "EMOJI"),
+    ("poll", "QUESTION | OPTION | OPTION ..."),
+    ("vote", "[NUMBER ...]"),
     ("edit", ""),
     ("delete", ""),
     ("forward", "NAME"),
@@ -86,6 +88,8 @@ pub(super) enum MessageCommand {
     Reply,
     /// Adds this reaction, or takes it back.
     React(String),
+    /// Votes for exactly these options of a poll, of which the first is 0.
+    Vote(Vec<usize>),
     Edit,
     Delete,
     /// Sends a copy with this comment to the administrators.
@@ -113,6 +117,7 @@ pub(super) enum SlashCommand {
     Quiet(QuietCommand),
     Search(String),
     Message(MessageCommand),
+    Poll(String),
     File {
         path: String,
         caption: String,
@@ -174,7 +179,9 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
     let rest = rest.trim();
     match name {
         "to" => user(rest).map(SlashCommand::To),
-        "open" | "search" | "react" | "forward" | "file" | "original" if rest.is_empty() => Err(usage(name)),
+        "open" | "search" | "react" | "poll" | "forward" | "file" | "original" if rest.is_empty() => {
+            Err(usage(name))
+        }
         "open" => Ok(SlashCommand::Open(rest.to_owned())),
         "next" => Ok(SlashCommand::Next),
         "mentioned" => Ok(SlashCommand::Mentioned),
@@ -187,6 +194,11 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "reply" | "edit" | "delete" if !rest.is_empty() => Err(usage(name)),
         "reply" => Ok(SlashCommand::Message(MessageCommand::Reply)),
         "react" => Ok(SlashCommand::Message(MessageCommand::React(rest.to_owned()))),
+        "poll" => Ok(SlashCommand::Poll(rest.to_owned())),
+        "vote" => {
+            let options = crate::polls::parse_votes(rest).ok_or_else(|| usage(name))?;
+            Ok(SlashCommand::Message(MessageCommand::Vote(options)))
+        }
         "edit" => Ok(SlashCommand::Message(MessageCommand::Edit)),
         "delete" => Ok(SlashCommand::Message(MessageCommand::Delete)),
         "report" => Ok(SlashCommand::Message(MessageCommand::Report(rest.to_owned()))),

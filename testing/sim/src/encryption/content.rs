@@ -1,4 +1,4 @@
-//! Worlds whose users also reply, edit, react and delete. `timelines.rs` checks them.
+//! Worlds whose users also reply, edit, react, vote and delete. `timelines.rs` checks them.
 //!
 //! All users are in one group from its beginning, and keep their identities, so each may read all of their conversations.
 //! Devices are added, restored from old storage, or get their keys late. About three worlds in seven restore the server instead.
@@ -18,6 +18,7 @@ use super::Scenario;
 use super::deletions::deleted_by;
 use super::device_lists::States;
 use super::messages::{Committed, Written};
+use super::polls;
 use crate::canary::CANARY;
 use crate::device::user_name;
 use crate::world::{Event, World};
@@ -134,6 +135,7 @@ impl World {
             target.as_ref().is_some_and(|it| !matches!(it, Reference::Sent { from, .. } if from != user));
         let is_admin = matches!(to, Target::Group(_))
             && self.encryption.messages.at(conversation, Seq(1)).is_some_and(|first| first.author == *user);
+        let is_poll = chosen.as_ref().is_some_and(|(_, target)| self.encryption.is_poll(*target));
         let last_deleting = if self.encryption.choices.has_restore { 14 } else { 11 };
         let number = self.encryption.messages.written.len();
         let text = format!("{CANARY}{number}");
@@ -141,12 +143,12 @@ impl World {
             (0..=2, _) if has_changes => return self.add_or_restore_device(index),
             (3, _) => return self.read_history(index, to),
             (4..=5, Some(target)) => Draft::message(&text, Some(target), None),
-            (6..=9, Some(target)) if is_own => Draft::edit(target, &text),
+            (6..=9, Some(target)) if is_own && !is_poll => Draft::edit(target, &text),
             (roll @ 10.., Some(target)) if roll <= last_deleting && (is_own || is_admin) => {
                 Draft::deletion(target)
             }
             (12..=15, Some(target)) => {
-                let emoji = ["👍", "🎉"].into_iter().filter(|_| self.random.bool());
+                let emoji = polls::reactions(is_poll).into_iter().filter(|_| self.random.bool());
                 Draft::reaction(target, emoji.map(str::to_owned).collect())
             }
             _ => return self.write_text(index, &to),
@@ -156,12 +158,16 @@ impl World {
         self.write_body(index, &to, body, Bytes::from(text));
     }
 
-    /// Writes a text to which the next message of the device can refer before it is sent.
+    /// Writes a text or a poll, to which the next message of the device can refer before it is sent.
     pub(super) fn write_text(&mut self, index: usize, to: &Target) {
         let conversation = to.conversation(&self.devices[index].user);
         let number = self.encryption.messages.written.len();
         let text = format!("{CANARY}{number}");
-        let Ok(body) = Draft::message(&text, None, None) else { unreachable!("a short text") };
+        let (draft, text) = match polls::poll_for(number, &text) {
+            Some(poll) => (Draft::poll(&poll), poll.text()),
+            None => (Draft::message(&text, None, None), text),
+        };
+        let Ok(body) = draft else { unreachable!("a short text") };
         if let Some(outbox_number) = self.write_body(index, to, body, Bytes::from(text)) {
             self.encryption.contents.last_texts.insert((index, conversation), (outbox_number, number));
         }

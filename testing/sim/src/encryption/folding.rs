@@ -141,6 +141,9 @@ impl<'a> Folding<'a> {
         if !shown.is_edited && shown.text != *text {
             return self.fail(Check::E1, "shows another text for");
         }
+        if !super::polls::is_counted_right(text, shown) {
+            return self.fail(Check::T1, "counts other votes in");
+        }
         let edits = self.changes.iter().filter(|change| matches!(change.content, Content::Edit { .. }));
         let edited = shown.is_edited.then_some(shown.text.as_str());
         let mut applied = self.winners(edits.collect(), &edited.into_iter().collect())?;

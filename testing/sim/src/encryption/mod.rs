@@ -54,6 +54,7 @@ mod messages;
 mod observed_cells;
 mod people;
 mod phases;
+mod polls;
 mod receipts;
 mod rejoins;
 mod restores;

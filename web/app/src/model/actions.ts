@@ -23,10 +23,10 @@ export function canAnswer(app: App, chat: Chat, item: Item): item is MessageItem
   return item.type === 'message' && isEncrypted && canSendRich(app, chat);
 }
 
-/** Returns `true` if the user can edit an item. Nobody edits a message from before a change of the own keys. */
+/** Returns `true` if the user can edit an item. Nobody edits a poll, or a message from before a change of the own keys. */
 export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {
   const isEarlier = chat.keyChanges.value.some((change) => change.user === app.user && placeOfChange(change, [item]) > 0);
-  return canAnswer(app, chat, item) && item.from === app.user && !chat.isPlain(item) && !isEarlier;
+  return canAnswer(app, chat, item) && item.from === app.user && !item.poll && !chat.isPlain(item) && !isEarlier;
 }
 
 /** Returns `true` if the user can delete an item. An own message needs no right to write. */

@@ -23,7 +23,8 @@ export function fileLabel(file: FileInfo): string {
 }
 
 /** Returns the text of a message behind the label of its file: without markers, and with the names of those whom it mentions. */
-export function gistWith({ file, pieces }: Pick<MessageItem, 'file' | 'pieces'>, nameOf: (user: string) => string): string {
+export function gistWith({ file, pieces, poll }: Pick<MessageItem, 'file' | 'pieces' | 'poll'>, nameOf: (user: string) => string): string {
+  if (poll) return t('poll-label', { question: drawable(poll.question) });
   const parts = pieces.map(({ text, mention, block }) => {
     if (mention !== undefined) return `@${nameOf(mention)}`;
     return block ? ` ${text} ` : text;

@@ -1,6 +1,6 @@
 /** A message: its quote, file, text and reactions, and the gestures, keys and buttons that act on it. */
 
-import type { Item, MessageItem, Quote as QuoteOf } from '@iris/sdk';
+import { isVote, type Item, type MessageItem, type Quote as QuoteOf } from '@iris/sdk';
 import type { JSX, TargetedKeyboardEvent, TargetedMouseEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { canAnswer, canEdit, toggleReaction } from '../model/actions.js';
@@ -16,6 +16,7 @@ import { DoubtMark } from './doubt.js';
 import { useGestures } from './gestures.js';
 import { Icon, Ticks } from './icons.js';
 import type { MenuRequest } from './menu.js';
+import { Poll } from './poll.js';
 import { RichText } from './rich-text.js';
 
 /** Different emoji that are shown below a message, and names that one of them tells. */
@@ -101,7 +102,7 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
           </span>
         )}
       </div>
-      {item.type === 'message' && item.reactions.length > 0 && <Reactions app={app} chat={chat} item={item} tabIndex={tabIndex} />}
+      {item.type === 'message' && item.reactions.some(({ emoji }) => !isVote(item.poll, emoji)) && <Reactions app={app} chat={chat} item={item} tabIndex={tabIndex} />}
     </article>
   );
 }
@@ -140,7 +141,8 @@ function Content({ app, chat, item, tabIndex }: PartProps<Item>): JSX.Element {
       )}
       {item.reply_to && <Quote quote={item.reply_to} chat={chat} me={app.user} tabIndex={tabIndex} />}
       {item.file && <Attachment app={app} chat={chat} item={item} />}
-      {(item.text !== '' || !item.file) && <RichText item={item} me={app.user} tabIndex={tabIndex} />}
+      {item.poll && <Poll app={app} chat={chat} item={item} poll={item.poll} tabIndex={tabIndex} />}
+      {!item.poll && (item.text !== '' || !item.file) && <RichText item={item} me={app.user} tabIndex={tabIndex} />}
     </>
   );
 }
@@ -197,7 +199,9 @@ function Quote({ quote, chat, me, tabIndex }: { quote: QuoteOf; chat: Chat; me: 
 function Reactions({ app, chat, item, tabIndex }: PartProps): JSX.Element {
   const isOpen = canAnswer(app, chat, item);
   // A reaction can be any short text, so those of blocked members are left out.
-  const reactions = item.reactions.map(({ emoji, users }) => ({ emoji, users: users.filter((user) => !chat.folds(user)) })).filter(({ users }) => users.length > 0);
+  const reactions = item.reactions
+    .map(({ emoji, users }) => ({ emoji, users: users.filter((user) => !chat.folds(user)) }))
+    .filter(({ emoji, users }) => users.length > 0 && !isVote(item.poll, emoji));
   const more = reactions.length - REACTIONS_SHOWN_MAX;
   return (
     <div class="reactions">

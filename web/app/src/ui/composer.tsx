@@ -15,6 +15,7 @@ import { AttachButton, Uploads } from './attach.js';
 import { useCompletion } from './completion.js';
 import { EmojiPicker } from './emoji-picker.js';
 import { Icon } from './icons.js';
+import { NewPoll, PollButton } from './new-poll.js';
 import { IconButton } from './parts.js';
 import { VoiceButton } from './voice-note.js';
 
@@ -43,6 +44,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const [caret, setCaret] = useState(0);
+  const [asksPoll, setAsksPoll] = useState(false);
   const showsEmoji = app.tool.value === 'emoji';
   const setShowsEmoji = (on: boolean): void => {
     if (on !== showsEmoji) app.tool.value = on ? 'emoji' : 'none';
@@ -158,6 +160,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
         </div>
       )}
       {completion.list}
+      {asksPoll && <NewPoll app={app} chat={chat} close={() => setAsksPoll(false)} />}
       <form
         class="composer-box"
         onSubmit={(event) => {
@@ -207,6 +210,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
           }}
         />
         {bytes > 0 && <span class={`composer-count${isTooLong ? ' is-over' : ''}`}>{(BODY_BYTES_MAX - bytes).toLocaleString(locale())}</span>}
+        {isEmpty && takesFiles && !subject && <PollButton chat={chat} open={() => setAsksPoll(true)} />}
         {isEmpty && takesFiles ? (
           <VoiceButton app={app} chat={chat} />
         ) : (

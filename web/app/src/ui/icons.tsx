@@ -7,6 +7,7 @@ import { t } from '../model/words.js';
 const PATHS: Record<string, ComponentChildren> = {
   attach: <path d="m20 11.500-8 8a5 5 0 0 1-7-7l8.500-8.500a3.300 3.300 0 0 1 4.700 4.700L9.800 17a1.600 1.600 0 0 1-2.300-2.300L15 7.200" />,
   file: <path d="M14 3H7a1 1 0 0 0-1 1v16a1 1 0 0 0 1 1h11a1 1 0 0 0 1-1V8l-5-5Zm0 0v5h5" />,
+  poll: <path d="M5 20v-8m7 8V4m7 16V9" />,
   microphone: <path d="M12 15a3 3 0 0 0 3-3V6a3 3 0 0 0-6 0v6a3 3 0 0 0 3 3Zm-6.500-3.500a6.500 6.500 0 0 0 13 0M12 18v3" />,
   play: <path d="M8 5.500v13l11-6.500-11-6.500Z" />,
   pause: <path d="M9 6v12m6-12v12" />,

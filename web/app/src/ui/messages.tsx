@@ -116,7 +116,7 @@ export const Row = memo(
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */
 export function Refused({ app, outgoing, refusal }: { app: App; outgoing: Outgoing; refusal: Refusal }): JSX.Element {
   const { number, file } = outgoing;
-  const text = [file && fileLabel(file), outgoing.text].filter(Boolean).join(' · ');
+  const text = [file && fileLabel(file), outgoing.text, outgoing.poll?.question].filter(Boolean).join(' · ');
   return (
     <div class="message is-own is-waiting is-failed opens closes">
       <div class="bubble">

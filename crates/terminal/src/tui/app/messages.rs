@@ -1,10 +1,11 @@
 //! Chooses a message, and answers, edits, deletes, forwards or saves it.
 
 use iris_client::{Anchor, Item, MessageItem, Reference};
-use iris_client_core::Draft;
+use iris_client_core::{ContentError, Draft};
 use ratatui::crossterm::event::KeyCode;
 
 use super::super::effect::Effect;
+use super::super::errors::describe_content_error;
 use super::super::item::reference;
 use super::super::slash::MessageCommand;
 use super::{App, Focus, Writing};
@@ -46,6 +47,7 @@ impl App {
             KeyCode::Char('w') => Some(MessageCommand::Receipts),
             KeyCode::Char('d') => return self.begin_command("/delete", t!("confirm-deletion")),
             KeyCode::Char('+') => return self.begin_command("/react ", t!("type-reaction")),
+            KeyCode::Char('v') => return self.begin_command("/vote ", t!("type-vote")),
             KeyCode::Char('f') => return self.begin_command("/forward ", t!("type-recipient")),
             KeyCode::Char('s') => return self.begin_command("/save ", t!("type-folder")),
             KeyCode::Char('/') => return self.begin_command("/", t!("type-command")),
@@ -94,6 +96,9 @@ impl App {
         match command {
             MessageCommand::Edit | MessageCommand::Delete | MessageCommand::Receipts => self.last_own(),
             MessageCommand::Report(_) => items.rfind(|item| item.from != self.me && item.message().is_some()),
+            MessageCommand::Vote(_) => {
+                items.rfind(|item| item.message().is_some_and(|message| message.poll.is_some()))
+            }
             MessageCommand::Save(_) => {
                 items.rfind(|item| item.message().is_some_and(|message| message.file.is_some()))
             }
@@ -116,7 +121,14 @@ impl App {
                 self.writing = Writing::Reply { message, key: item.key.clone(), from: item.from.clone() };
             }
             MessageCommand::React(emoji) => self.react(message, content, emoji),
+            MessageCommand::Vote(options) => match content.reactions_after_vote(&self.me, &options) {
+                Some(emoji) => _ = self.send_to_open(Draft::reaction(message, emoji), None),
+                None => self.show_error(t!("no-such-vote")),
+            },
             MessageCommand::Edit if !is_own => self.show_error(t!("not-yours")),
+            MessageCommand::Edit if content.poll.is_some() => {
+                self.show_error(describe_content_error(ContentError::PollNotEditable));
+            }
             MessageCommand::Edit => {
                 self.set_draft_aside(content.text.clone());
                 self.writing = Writing::Edit(message);

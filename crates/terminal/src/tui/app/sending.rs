@@ -21,6 +21,21 @@ impl App {
         }
     }
 
+    /// Sends the poll that `text` describes. If that is invalid, the input line gets it back.
+    pub(super) fn send_poll(&mut self, text: &str) {
+        match crate::polls::parse_poll(text) {
+            Ok(poll) => {
+                if self.send_to_open(Draft::poll(&poll), Some(poll.question())) {
+                    self.view.go_to_end();
+                }
+            }
+            Err(error) => {
+                self.set_draft_aside(format!("/poll {text}"));
+                self.show_error(describe_content_error(error));
+            }
+        }
+    }
+
     pub(super) fn send_edit(&mut self, message: Reference, text: &str) {
         let shown = self.view.selected.as_ref().and_then(|key| self.view.item(key)?.message());
         let is_unchanged = shown.is_some_and(|shown| shown.text.trim_end() == text);

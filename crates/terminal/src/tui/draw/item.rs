@@ -1,7 +1,8 @@
 //! Lays out one item of the timeline as lines of the screen.
 
 use iris_client::{
-    BodyKind, Doubt, HookChange, Item, ItemKind, MessageItem, Piece, Quote, QuoteState, Sending, UserId,
+    BodyKind, Doubt, HookChange, Item, ItemKind, MessageItem, Piece, PollResult, Quote, QuoteState, Sending,
+    UserId,
 };
 use ratatui::style::{Color, Style, Stylize};
 use ratatui::text::{Line, Span};
@@ -19,6 +20,8 @@ const COLOURS: [Color; 6] =
     [Color::Cyan, Color::Magenta, Color::Yellow, Color::Blue, Color::LightRed, Color::LightGreen];
 /// Maximum indentation, in columns, of the continuation lines of a wrapped message.
 const INDENT: usize = 16;
+/// Number of names beside an option of a poll.
+const VOTERS_SHOWN: usize = 5;
 /// Indentation of quotes and reactions, which begin where the author's name does.
 const MARGIN: &str = "       ";
 
@@ -66,6 +69,7 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
     }
     // A reaction can be any short text, so those of blocked members are left out.
     let mut reactions = content.reactions.clone();
+    reactions.retain(|reaction| content.poll.as_ref().is_none_or(|poll| !poll.is_vote(&reaction.emoji)));
     for reaction in &mut reactions {
         reaction.users.retain(|user| !app.folds(thread, user));
     }
@@ -121,6 +125,9 @@ fn quote_text(quote: &Quote, me: &UserId) -> String {
 
 /// Returns the file, the text and the mark of an edit as styled pieces.
 fn styled(content: &MessageItem, me: &UserId) -> Vec<(String, Style)> {
+    if let Some(poll) = &content.poll {
+        return styled_poll(poll, me);
+    }
     let mut pieces = Vec::new();
     if let Some(file) = &content.file {
         let end = if content.text.is_empty() { "" } else { "\n" };
@@ -139,6 +146,24 @@ fn styled(content: &MessageItem, me: &UserId) -> Vec<(String, Style)> {
     }
     if content.is_edited {
         pieces.push((format!(" {}", t!("edited")), Style::new().dim()));
+    }
+    pieces
+}
+
+/// Returns the question, and a line for each option with the number of its votes and the first voters.
+fn styled_poll(poll: &PollResult, me: &UserId) -> Vec<(String, Style)> {
+    let kind = if poll.is_multiple { t!("poll-multiple") } else { t!("poll-single") };
+    let mut pieces =
+        vec![(one_line(&poll.question), Style::new().bold()), (format!(" ({kind})"), Style::new().dim())];
+    for (number, option) in (1..).zip(&poll.options) {
+        let mark = if option.voters.contains(me) { '●' } else { '○' };
+        pieces.push((format!("\n{mark} {number}. {}", one_line(&option.text)), Style::new()));
+        let names = Vec::from_iter(option.voters.iter().take(VOTERS_SHOWN).map(|user| name(user, me)));
+        if !names.is_empty() {
+            let more = if option.voters.len() > VOTERS_SHOWN { ", …" } else { "" };
+            pieces
+                .push((format!("  {}: {}{more}", option.voters.len(), names.join(", ")), Style::new().dim()));
+        }
     }
     pieces
 }

@@ -362,3 +362,26 @@ fn report_is_sent_only_after_its_recipients_were_shown() {
     assert_eq!([first, second], [&Target::User(user("dora")), &Target::User(user("emil"))]);
     assert!(report.contains("```\nxena\n") && report.contains("rude\n```\nagain"), "{report}");
 }
+
+#[test]
+fn poll_is_made_shown_and_voted_in() {
+    let poll = iris_client::Poll::new("Lunch?", &["Soup", "Rice"], false).unwrap();
+    let mut screen = two_messages();
+    screen.line("/poll Lunch? | Soup | Rice");
+    assert_eq!(last_sent(&screen), Draft::poll(&poll).unwrap());
+    change_item(&mut screen, 3, |message| {
+        message.reactions = vec![
+            Reaction::new("1️⃣".to_owned(), vec![user("alice"), user("bob")]),
+            Reaction::new("👍".to_owned(), vec![user("alice")]),
+        ];
+        message.poll = Some(iris_client::PollResult::new(&poll, &message.reactions));
+    });
+    assert!(screen.shows("● 1. Soup  2: you, bob") && screen.shows("○ 2. Rice"), "{:#?}", screen.rows());
+    screen.line("/vote 2");
+    let emoji = vec!["👍".to_owned(), "2️⃣".to_owned()];
+    assert_eq!(last_sent(&screen), Draft::reaction(reference(3, "alice"), emoji).unwrap());
+    screen.line("/vote 1 2");
+    assert!(screen.shows("takes only one"));
+    screen.line("/poll Lunch? | Soup");
+    assert!(screen.shows("/poll Lunch? | Soup"), "the words are not lost");
+}

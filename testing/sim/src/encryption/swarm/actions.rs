@@ -7,6 +7,7 @@ use iris_types::{Attributes, ConversationId, GroupChange, RemovedMessage, Target
 use super::Switch;
 use crate::canary::CANARY;
 use crate::device::user_name;
+use crate::encryption::polls;
 use crate::world::World;
 
 impl World {
@@ -58,13 +59,14 @@ impl World {
         let is_admin = matches!(to, Target::Group(group) if messages.has_always_owned(group, user));
         let number = messages.written.len();
         let text = format!("{CANARY}{number}");
+        let is_poll = self.encryption.is_poll(target_number);
         let draft = match self.random.u8(..4) {
             _ if switch == Switch::Deletions && (is_own || is_admin) => Draft::deletion(target),
             _ if switch == Switch::Deletions => return,
             0 => Draft::message(&text, Some(target), None),
-            1 | 2 if is_own => Draft::edit(target, &text),
+            1 | 2 if is_own && !is_poll => Draft::edit(target, &text),
             _ => {
-                let emoji = ["👍", "🎉"].into_iter().filter(|_| self.random.bool());
+                let emoji = polls::reactions(is_poll).into_iter().filter(|_| self.random.bool());
                 Draft::reaction(target, emoji.map(str::to_owned).collect())
             }
         };
@@ -116,7 +118,7 @@ impl World {
                 Content::Deletion { target }
             }
         };
-        let draft = Draft { content, attributes: Some(attributes), is_forwarded: false };
+        let draft = Draft { content, attributes: Some(attributes), is_forwarded: false, poll: None };
         let Ok(body) = draft.to_body() else { unreachable!("short and valid content") };
         if self.write_body(index, &to, body, Bytes::from(text)).is_some() {
             self.encryption.contents.targets.insert(number, target_number);
