@@ -62,7 +62,7 @@ class _Question:
         match self.command:
             case "history":
                 return event.name == "history_end"
-            case "search":
+            case "search" | "mentions" | "gallery":
                 return not event.fields["more"]
             case "strict":
                 return event.name == "done"

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 64] = [
+pub const NAMES: [&str; 65] = [
     "send",
     "history",
     "conversations",
@@ -66,6 +66,7 @@ pub const NAMES: [&str; 64] = [
     "timeline",
     "search",
     "mentions",
+    "gallery",
     "chats",
     "fetch_history",
     "webhooks",
@@ -129,6 +130,12 @@ pub enum Command {
     /// Looks for unread mentions in one conversation, or without `place` in all.
     Mentions {
         place: Option<Place>,
+        limit: usize,
+    },
+    /// Lists the stored messages with a file: the newest, or those before a `seq`.
+    Gallery {
+        place: Place,
+        before: Option<Seq>,
         limit: usize,
     },
     /// Lists the conversations as the device has stored them.

@@ -74,6 +74,10 @@ pub fn dispatch(
             let with = place.map(|place| target_of(place, core)).transpose()?;
             core.ask_timeline(TimelineQuery::Mentions { with, limit })?.into()
         }
+        Command::Gallery { place, before, limit } => {
+            let with = target_of(place, core)?;
+            core.ask_timeline(TimelineQuery::Gallery { with, before, limit })?.into()
+        }
         Command::Chats => core.ask_timeline(TimelineQuery::Chats)?.into(),
         Command::FetchHistory(place) => {
             let with = target_of(place, core)?;

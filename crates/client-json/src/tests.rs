@@ -318,6 +318,10 @@ fn timeline_cases() -> Vec<(Value, Command)> {
             json!({"mentions": {"with": "bob", "limit": 5}}),
             Command::Mentions { place: Some(place.clone()), limit: 5 },
         ),
+        (
+            json!({"gallery": {"with": "bob", "before": 9}}),
+            Command::Gallery { place: place.clone(), before: Some(Seq(9)), limit: 50 },
+        ),
         (json!({"chats": {}}), Command::Chats),
         (json!({"fetch_history": {"with": "bob"}}), Command::FetchHistory(place.clone())),
         (

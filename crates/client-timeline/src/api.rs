@@ -22,6 +22,9 @@ pub enum TimelineQuery {
     /// Looks for the unread messages that mention the user or all members, in one conversation or in all. Those of blocked users
     /// are left out. It is answered like [`Self::Search`].
     Mentions { with: Option<Target>, limit: usize },
+    /// Lists the stored messages of a conversation that have a file: the newest, or those before a `seq`. It is answered like
+    /// [`Self::Search`]. Files of blocked users are among them, so that an application can fold them.
+    Gallery { with: Target, before: Option<Seq>, limit: usize },
     /// Requests the conversations that the device knows. Ends with [`TimelineNotice::Chats`].
     Chats,
     /// Fetches the next page of history that the device lacks. Ends with the event `Done`, after a
@@ -196,6 +199,7 @@ impl fmt::Debug for TimelineQuery {
             Self::Page { .. } => "Page",
             Self::Search { .. } => "Search",
             Self::Mentions { .. } => "Mentions",
+            Self::Gallery { .. } => "Gallery",
             Self::Chats => "Chats",
             Self::Fetch { .. } => "Fetch",
         })

@@ -6,10 +6,11 @@ use std::task::Poll;
 use bytes::Bytes;
 use iris_client_base::{MessageName, QueryNumber, UnsentMessage};
 use iris_types::limits::{TIMELINE_BATCH_ROWS, TIMELINE_CLOCK_CHECK_MS};
-use iris_types::{ConversationId, MessageId, Monotonic, Offset, Target, Timestamp, UserId};
+use iris_types::{ConversationId, MessageId, Monotonic, Offset, Seq, Target, Timestamp, UserId};
 
 use super::api::{Anchor, TimelineNotice, TimelineQuery};
 use super::chat::Chat;
+use super::demand::Need;
 use super::facts::Lookups;
 use super::fetcher::Fetcher;
 use super::fields::decode;
@@ -36,7 +37,7 @@ pub struct Timeline {
     pub(super) answers: Vec<TimelineNotice>,
     /// The job that waits for its reads.
     job: Option<Job>,
-    /// Earliest time at which an item of an answered page expires.
+    /// Earliest time at which an item of an answered page or search expires.
     pub(super) next_hidden: Option<Timestamp>,
     /// Base at which messages from before the timeline are being read, if they are.
     pub(super) importing: Option<Offset>,
@@ -239,10 +240,14 @@ impl Timeline {
             Job::Query(query, TimelineQuery::Mentions { with, limit }) => {
                 self.begin_search(*query, Wanted::UnreadMentions, with.as_ref(), *limit, turn);
             }
+            Job::Query(query, TimelineQuery::Gallery { with, before, limit }) => {
+                let wanted = Wanted::Files(before.unwrap_or(Seq(u64::MAX)));
+                self.begin_search(*query, wanted, Some(with), *limit, turn);
+            }
             Job::Query(query, TimelineQuery::Fetch { with }) => {
                 self.fetcher.demands.add_query(with.conversation(turn.me), with, *query);
             }
-            Job::Search(query) => self.search(*query, turn)?,
+            Job::Search(query) => self.search(*query, turn, clocks)?,
         }
         Some(())
     }
@@ -322,15 +327,20 @@ impl Timeline {
     }
 
     /// Reads a batch for the first search, unless that was ended meanwhile. Searches take turns.
-    fn search(&mut self, query: QueryNumber, turn: &mut Turn<'_>) -> Option<()> {
+    fn search(&mut self, query: QueryNumber, turn: &mut Turn<'_>, clocks: Clocks) -> Option<()> {
         let search = self.searches.front().filter(|search| search.query == query);
         let read = self.table.attempt(turn, |transaction| search.map(|search| search.read(transaction)))?;
-        if let Some((hits, rest)) = read
+        if let Some(read) = read
             && let Some(mut search) = self.searches.pop_front()
         {
-            let batch = search.advance(hits, rest);
+            let batch = search.advance(read);
+            let ends = batch.hits.iter().filter_map(|hit| hit.item.expires_at);
+            self.next_hidden = earlier(self.next_hidden, ends.min());
             if batch.more {
                 self.searches.push_back(search);
+            } else if let Some((with, recheck)) = search.recheck {
+                let need = Need { recheck: Some(recheck), ..Need::default() };
+                self.fetcher.demands.add(with.conversation(turn.me), &with, need, clocks.monotonic);
             }
             if !batch.hits.is_empty() || !batch.more {
                 self.answers.push(TimelineNotice::Found { query, batch });

@@ -201,7 +201,7 @@ impl Transaction<'_> {
 
     /// Returns the shown messages that have to be fetched again: they lack keys, or their doubt may have changed.
     fn recheck(&self, chat: &Chat, lines: &Lines) -> Option<Recheck> {
-        let is_outdated = |line: &Line| line.checked_in.is_some_and(|epoch| epoch < self.head.epoch);
+        let is_outdated = |line: &Line| line.is_outdated(self.head.epoch);
         let lacks_key = |line: &Line| {
             matches!(line.item.kind, ItemKind::Unreadable(BodyKind::ENCRYPTED | BodyKind::NO_KEY))
         };

@@ -52,7 +52,10 @@ impl Timeline {
     /// Ends a search. It gets no further answer.
     pub fn end_search(&mut self, query: QueryNumber) {
         let is_search = |asked: &TimelineQuery| {
-            matches!(asked, TimelineQuery::Search { .. } | TimelineQuery::Mentions { .. })
+            matches!(
+                asked,
+                TimelineQuery::Search { .. } | TimelineQuery::Mentions { .. } | TimelineQuery::Gallery { .. }
+            )
         };
         self.asked.retain(|(number, asked, _)| *number != query || !is_search(asked));
         self.searches.retain(|search| search.query != query);

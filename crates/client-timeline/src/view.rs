@@ -57,6 +57,11 @@ impl Line {
         }
     }
 
+    /// Returns `true` if the message was last checked for doubt before `epoch`.
+    pub(super) fn is_outdated(&self, epoch: u64) -> bool {
+        self.checked_in.is_some_and(|checked_in| checked_in < epoch)
+    }
+
     /// Returns `true` if the text mentions `user`, with any capitals, or has notified all members.
     pub(super) fn mentions(&self, user: &UserId) -> bool {
         let means_user = |typed: &UserId| {

@@ -204,6 +204,7 @@ no-transfer = Gerade wird keine Datei gesendet oder gespeichert.
 
 ## Search
 
+gallery-title = Bilder und Dateien
 search-title = Suche: {$text}
 search-running = {$count} gefunden, suche weiter …
 search-done = { $count ->
@@ -303,6 +304,7 @@ command-next = den nächsten Chat mit Ungelesenem öffnen
 command-mentioned = ungelesene Nachrichten zeigen, die dich erwähnen
 command-mark = diesen Chat als ungelesen markieren, oder alle als gelesen
 command-search = in allen Chats auf diesem Gerät suchen
+command-gallery = die Bilder und Dateien dieses Chats
 command-reply = auf die letzte Nachricht antworten
 command-react = auf die letzte Nachricht reagieren, oder das zurücknehmen
 command-poll = eine Umfrage; ein + vor der Frage erlaubt mehrere Antworten

@@ -195,6 +195,7 @@ no-transfer = No file is being sent or saved.
 
 ## Search
 
+gallery-title = Pictures and files
 search-title = Search: {$text}
 search-running = {$count} found, searching …
 search-done = { $count ->
@@ -294,6 +295,7 @@ command-next = open the next conversation with something unread
 command-mentioned = list the unread messages that mention you
 command-mark = mark this conversation as unread, or all as read
 command-search = look in all conversations on this device
+command-gallery = the pictures and files of this conversation
 command-reply = reply to the last message
 command-react = react to the last message, or take that back
 command-poll = ask; +QUESTION allows several answers

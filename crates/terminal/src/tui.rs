@@ -299,6 +299,9 @@ impl Screen {
                 Effect::Mentions => {
                     self.search(TimelineQuery::Mentions { with: None, limit: SCREEN_HITS_MAX }).await?
                 }
+                Effect::Gallery(with) => {
+                    self.search(TimelineQuery::Gallery { with, before: None, limit: SCREEN_HITS_MAX }).await?
+                }
                 Effect::EndSearch(query) => self.client.end_search(query).await?,
                 Effect::SendFile { to, path, caption, reply_to, as_file } => {
                     let mut file = NewFile::new(to, files::expand(&path));

@@ -122,6 +122,13 @@ export interface CommandFields {
     limit?: number | undefined;
   };
   mentions: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; limit?: number | undefined };
+  gallery: {
+    conversation?: string | undefined;
+    with?: string | undefined;
+    group?: string | undefined;
+    before?: number | undefined;
+    limit?: number | undefined;
+  };
   chats: Record<string, never>;
   fetch_history: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined };
   webhooks: { group: string };

@@ -24,7 +24,7 @@ import {
   type Outcome,
   type Report,
 } from './machine.js';
-import { Searches } from './searches.js';
+import { type SearchCommand, Searches } from './searches.js';
 import type { Database } from './storage.js';
 import { plain, type FailedSend } from './stores.js';
 import type { Transfer } from './transfers.js';
@@ -66,7 +66,7 @@ export interface Calls {
     result: number;
   };
   /** Begins a search, or goes on with it. */
-  search: { arguments: { id: string; fields: Record<string, unknown> }; result: SearchBatch[] };
+  search: { arguments: { id: string; command?: SearchCommand; fields: Record<string, unknown> }; result: SearchBatch[] };
   endSearch: { arguments: { id: string }; result: null };
   /** Takes up newly stored uploads. */
   uploads: { arguments: Record<string, never>; result: Transfer[] };
@@ -188,8 +188,9 @@ export class Host {
       case 'send':
         return this.#send(given);
       case 'search': {
-        const { id, fields } = given as Calls['search']['arguments'];
-        return this.#searches.next(id, fields);
+        // A tab of release 0.3 names no command.
+        const { id, command = 'search', fields } = given as Calls['search']['arguments'];
+        return this.#searches.next(id, command, fields);
       }
       case 'endSearch':
         this.#searches.end((given as Calls['endSearch']['arguments']).id);

@@ -36,6 +36,7 @@ export type { Files } from './files.js';
 export type { Fetch } from './files/remote.js';
 export { createInvitation, type Invitation } from './invitation.js';
 export { Iris } from './iris.js';
+export type { Gallery } from './search.js';
 export type { Sending } from './sends.js';
 export type * from './items.js';
 export type { Load, QuietHours, QuietSpan, Webhook, WebhookChange, WebhookEntry, WebhookNotice, WebhookRefusal, ZoneOffset } from './later-events.js';

@@ -26,7 +26,7 @@ import { type MessagePointer, pointerOf } from './pointer.js';
 import { reactionsAfterVote } from './polls.js';
 import { onReturn } from './returns.js';
 import { Quiet } from './quiet-hours.js';
-import { mentions, search } from './search.js';
+import { type Gallery, gallery, mentions, search } from './search.js';
 import { administrators } from './reports.js';
 import { Sends, type Sending } from './sends.js';
 import type { Database, Storage } from './storage.js';
@@ -314,6 +314,16 @@ export class Iris {
   /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
   mentions(place?: With): Promise<Hit[]> {
     return mentions(this.#call, place);
+  }
+
+  /** Returns up to 256 stored messages of a conversation that have a file: the newest, or those before a `seq`. */
+  gallery(place: With, { before, limit = PAGE_ITEMS_MAX }: { before?: number | undefined; limit?: number } = {}): Promise<Gallery> {
+    return gallery(this.#call, place, before, limit);
+  }
+
+  /** Fetches and stores the next page of a conversation's history that the device lacks. */
+  async fetchOlder(place: With): Promise<void> {
+    await this.#commands.ask('done', 'fetch_history', placeOf(place));
   }
 
   /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */

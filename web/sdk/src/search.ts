@@ -2,30 +2,46 @@
 
 import { placeOf } from './commands.js';
 import type { Call } from './host.js';
-import type { Hit, SearchBatch } from './items.js';
+import type { Hit, MessageItem, SearchBatch } from './items.js';
 import { PAGE_ITEMS_MAX } from './limits.js';
+import type { SearchCommand } from './searches.js';
 import { wellFormed } from './text.js';
-import type { With } from './types.js';
+import type { FileInfo, With } from './types.js';
+
+/** Messages with a file, the newest first. */
+export interface Gallery {
+  items: (MessageItem & { file: FileInfo })[];
+  /** The device lacks history from before this time, which `Iris.fetchOlder` gets. Null if it has everything. */
+  since: number | null;
+}
 
 export function search(call: Call, text: string, place: With | undefined, limit: number): AsyncGenerator<SearchBatch, void> {
-  return batches(call, { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) });
+  return batches(call, 'search', { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) });
 }
 
 export async function mentions(call: Call, place: With | undefined): Promise<Hit[]> {
   const hits: Hit[] = [];
-  for await (const batch of batches(call, { ...(place && placeOf(place)), limit: PAGE_ITEMS_MAX })) hits.push(...batch.hits);
+  for await (const batch of batches(call, 'mentions', { ...(place && placeOf(place)), limit: PAGE_ITEMS_MAX })) hits.push(...batch.hits);
   return hits.reverse();
 }
 
-/** Yields the answers to the command `search`, or without a text to `mentions`. */
-async function* batches(call: Call, fields: Record<string, unknown>): AsyncGenerator<SearchBatch, void> {
+export async function gallery(call: Call, place: With, before: number | undefined, limit: number): Promise<Gallery> {
+  const found: Gallery = { items: [], since: null };
+  for await (const { hits, since } of batches(call, 'gallery', { ...placeOf(place), before, limit })) {
+    found.items.push(...hits.map(({ item }) => item as Gallery['items'][number]));
+    found.since = since;
+  }
+  return found;
+}
+
+async function* batches(call: Call, command: SearchCommand, fields: Record<string, unknown>): AsyncGenerator<SearchBatch, void> {
   const id = crypto.randomUUID();
   const seen = new Set<string>();
   // A new leader begins the search again.
   const isNew = ({ conversation, item }: Hit): boolean => seen.size < seen.add(`${conversation} ${item.key}`).size;
   try {
     for (let more = true; more; ) {
-      for (const batch of await call('search', { id, fields })) {
+      for (const batch of await call('search', { id, command, fields })) {
         more = batch.more;
         yield { ...batch, hits: batch.hits.filter(isNew) };
       }

@@ -5,6 +5,9 @@ import type { SearchBatch } from './items.js';
 import { SEARCHES_MAX } from './limits.js';
 import type { Command } from './machine.js';
 
+/** The commands that are answered in batches. */
+export type SearchCommand = 'search' | 'mentions' | 'gallery';
+
 interface Search {
   query: number;
   /** Batches that were not fetched. They have at most the `limit` of the search in hits. */
@@ -21,8 +24,8 @@ export class Searches {
   }
 
   /** Resolves with at least one batch of the search `id`, which begins with the first call. */
-  next(id: string, fields: Record<string, unknown>): Promise<SearchBatch[]> {
-    const search = this.#searches.get(id) ?? this.#begin(id, fields);
+  next(id: string, command: SearchCommand, fields: Record<string, unknown>): Promise<SearchBatch[]> {
+    const search = this.#searches.get(id) ?? this.#begin(id, command, fields);
     if (search.batches.length > 0) return Promise.resolve(search.batches.splice(0));
     return new Promise((resolve, reject) => {
       search.waiting = { resolve, reject };
@@ -51,11 +54,11 @@ export class Searches {
     this.#searches.clear();
   }
 
-  #begin(id: string, fields: Record<string, unknown>): Search {
+  #begin(id: string, command: SearchCommand, fields: Record<string, unknown>): Search {
     // A tab that was closed has not ended its search.
     const [oldest] = this.#searches.keys();
     if (oldest !== undefined && this.#searches.size >= SEARCHES_MAX) this.end(oldest);
-    const search = { query: this.#command('text' in fields ? { search: fields } : { mentions: fields }), batches: [] };
+    const search = { query: this.#command({ [command]: fields }), batches: [] };
     this.#searches.set(id, search);
     return search;
   }

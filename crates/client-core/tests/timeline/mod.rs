@@ -5,6 +5,7 @@
 mod clocks;
 mod encrypted;
 mod fetching;
+mod gallery;
 mod new_identities;
 mod polls;
 mod reading;

@@ -64,6 +64,10 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
         "mentions" => {
             |fields| Ok(Command::Mentions { place: fields.optional_place()?, limit: fields.limit()? })
         }
+        "gallery" => |fields| {
+            let before = fields.optional("before")?.map(Seq);
+            Ok(Command::Gallery { place: fields.place()?, before, limit: fields.limit()? })
+        },
         "chats" => |_| Ok(Command::Chats),
         "fetch_history" => |fields| Ok(Command::FetchHistory(fields.place()?)),
         "download" => |fields| {

@@ -47,6 +47,12 @@ enum ReadByField {
         #[ts(optional)]
         limit: Option<usize>,
     },
+    Gallery {
+        #[ts(optional)]
+        before: Option<u64>,
+        #[ts(optional)]
+        limit: Option<usize>,
+    },
     Download {
         message: Pointer,
         path: String,
@@ -69,7 +75,7 @@ enum ReadByField {
 
 /// Those of [`ReadByField`] that also have the fields which name a conversation.
 const WITH_PLACE: &[&str] =
-    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "download"];
+    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "gallery", "download"];
 
 pub(super) fn declaration() -> String {
     let commands = String::from_iter(NAMES.map(|name| format!("{name}: unknown,")));
@@ -139,8 +145,9 @@ fn read_by_field(command: &str) -> Object {
 }
 
 /// Returns a valid value for a field of [`ReadByField`].
-fn sample(field: &str) -> Value {
+fn sample(command: &str, field: &str) -> Value {
     match field {
+        "before" if command == "gallery" => json!(1),
         "message" => json!({"outbox_number": 1}),
         "emoji" => json!([]),
         "seconds" => json!(3_600),
@@ -158,14 +165,14 @@ fn parser_takes_each_declared_field_and_needs_the_required_ones() {
         let declared = read_by_field(name).fields;
         let mut required = if WITH_PLACE.contains(&name) { json!({"with": "bob"}) } else { json!({}) };
         for field in declared.iter().filter(|field| !field.is_optional) {
-            required[&field.name] = sample(&field.name);
+            required[&field.name] = sample(name, &field.name);
         }
         assert!(is_valid(&required), "{name}");
         // The driver reads `path`.
         for field in declared.iter().filter(|field| field.name != "path") {
             let mut fields = required.clone();
             if fields.as_object_mut().unwrap().remove(&field.name).is_none() {
-                fields[&field.name] = sample(&field.name);
+                fields[&field.name] = sample(name, &field.name);
             }
             assert_eq!(is_valid(&fields), field.is_optional, "{name} {}", field.name);
         }

@@ -11,7 +11,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 58] = [
+const EACH: [&str; 59] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -66,6 +66,7 @@ const EACH: [&str; 58] = [
     r#"{"timeline":{"with":"bob","limit":20}}"#,
     r#"{"search":{"text":"tea"}}"#,
     r#"{"mentions":{"with":"bob"}}"#,
+    r#"{"gallery":{"with":"bob","before":9}}"#,
     r#"{"chats":{}}"#,
     r#"{"fetch_history":{"group":"G"}}"#,
     r#"{"webhooks":{"group":"G"}}"#,

@@ -15,7 +15,7 @@ use super::content::summary;
 use crate::polls;
 
 /// Name, arguments and description of each command.
-pub(super) const COMMANDS: [(&str, &str, &str); 12] = [
+pub(super) const COMMANDS: [(&str, &str, &str); 13] = [
     ("reply", "TEXT", "answer their latest message"),
     ("react", "[EMOJI]", "react to it; without emoji, take that back"),
     ("poll", "QUESTION | OPTION | OPTION ...", "ask; +QUESTION allows several answers"),
@@ -28,6 +28,7 @@ pub(super) const COMMANDS: [(&str, &str, &str); 12] = [
     ("save", "[PATH]", "save the latest file, here or there"),
     ("cancel", "", "end all uploads and downloads"),
     ("search", "TEXT", "search all chats on this device"),
+    ("gallery", "", "list the latest files of this chat"),
 ];
 
 /// Number of hits that `/search` shows.
@@ -112,6 +113,10 @@ impl Commands<'_> {
             }
             "search" => {
                 let query = TimelineQuery::Search { text: required()?.to_owned(), with: None, limit: HITS };
+                self.tally.asked(client.ask_timeline(query).await?);
+            }
+            "gallery" => {
+                let query = TimelineQuery::Gallery { with: self.target()?, before: None, limit: HITS };
                 self.tally.asked(client.ask_timeline(query).await?);
             }
             _ => anyhow::bail!(usage(name)),

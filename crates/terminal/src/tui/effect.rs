@@ -22,6 +22,8 @@ pub(super) enum Effect {
     Search(String),
     /// Look for unread mentions, as for a search.
     Mentions,
+    /// List the files of a conversation, as for a search.
+    Gallery(Target),
     EndSearch(QueryNumber),
     SendFile {
         to: Target,

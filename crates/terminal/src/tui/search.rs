@@ -8,6 +8,8 @@ use iris_client::{ConversationId, Hit, Item, QueryNumber, Timestamp};
 #[derive(Debug, Default)]
 pub(super) struct Search {
     pub(super) text: String,
+    /// `true` if the hits are the files of a conversation.
+    pub(super) is_gallery: bool,
     /// Number of the query while further hits can come.
     pub(super) query: Option<QueryNumber>,
     pub(super) hits: Vec<Hit>,

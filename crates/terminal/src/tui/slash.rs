@@ -12,13 +12,14 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 54] = [
+const COMMANDS: [(&str, &str); 55] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
     ("mentioned", ""),
     ("mark", "unread|all"),
     ("search", "TEXT"),
+    ("gallery", ""),
     ("reply", ""),
     ("react", "EMOJI"),
     ("poll", "QUESTION | OPTION | OPTION ..."),
@@ -116,6 +117,7 @@ pub(super) enum SlashCommand {
     MuteFor(u32),
     Quiet(QuietCommand),
     Search(String),
+    Gallery,
     Message(MessageCommand),
     Poll(String),
     File {
@@ -191,6 +193,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "quiet" => quiet(rest).map(SlashCommand::Quiet).ok_or_else(|| usage(name)),
         "mute" if !rest.is_empty() => seconds(rest).map(SlashCommand::MuteFor).ok_or_else(|| usage(name)),
         "search" => Ok(SlashCommand::Search(rest.to_owned())),
+        "gallery" => Ok(SlashCommand::Gallery),
         "reply" | "edit" | "delete" if !rest.is_empty() => Err(usage(name)),
         "reply" => Ok(SlashCommand::Message(MessageCommand::Reply)),
         "react" => Ok(SlashCommand::Message(MessageCommand::React(rest.to_owned()))),

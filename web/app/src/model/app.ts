@@ -31,7 +31,7 @@ import { t } from './words.js';
 /** People whose presence is watched at once: those at the top of the list. */
 const WATCHED_MAX = 64;
 
-export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption';
+export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption' | 'gallery';
 export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'replaceRecoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';

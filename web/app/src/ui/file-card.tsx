@@ -11,12 +11,14 @@ interface Props {
   file: FileInfo;
   /** The reason why it is not shown as a picture, a video or a voice note. */
   problem?: string;
+  /** The author and the time, where no message around the card tells them. */
+  origin?: string;
   save: () => void;
   /** Set for a video without a poster. */
   play?: () => void;
 }
 
-export function FileCard({ file, problem = '', save, play }: Props): JSX.Element {
+export function FileCard({ file, problem = '', origin, save, play }: Props): JSX.Element {
   const done = progressOf(file);
   const size = sizeText(file.size);
   const isRunning = done !== undefined;
@@ -32,7 +34,7 @@ export function FileCard({ file, problem = '', save, play }: Props): JSX.Element
       </button>
       <span class="file-text">
         <strong dir="auto">{file.name}</strong>
-        <small>{isRunning ? t('files-progress', { done: sizeText(done), size }) : size}</small>
+        <small>{isRunning ? t('files-progress', { done: sizeText(done), size }) : [size, origin].filter(Boolean).join(' · ')}</small>
         {isRunning && <progress value={done} max={Math.max(file.size, 1)} aria-label={file.name} />}
         {problem !== '' && <small>{problem}</small>}
       </span>

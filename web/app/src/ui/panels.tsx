@@ -14,6 +14,7 @@ import { BlockedPeople } from './blocks.js';
 import { Credentials } from './credentials.js';
 import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
+import { GalleryPanel } from './gallery.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
 import { EncryptionPanel } from './lock.js';
@@ -37,6 +38,8 @@ export function Panels({ app }: { app: App }) {
       return app.open.value ? <EncryptionPanel app={app} chat={app.open.value} close={close} /> : null;
     case 'info':
       return app.open.value ? <Info app={app} close={close} /> : null;
+    case 'gallery':
+      return app.open.value ? <GalleryPanel key={app.open.value.key} app={app} chat={app.open.value} close={close} /> : null;
     default:
       return null;
   }
@@ -204,6 +207,9 @@ function Info({ app, close }: { app: App; close: () => void }) {
           <Switch label={t('panels-pin-to-top')} on={chat.pinned.value} set={(on) => flag({ pin: on })} />
           <Switch label={t('panels-archive')} on={chat.archived.value} set={(on) => flag({ archive: on })} />
           <TimerSetting app={app} chat={chat} />
+          <button type="button" class="row-button" onClick={() => (app.panel.value = 'gallery')}>
+            <Icon name="picture" /> {t('gallery-title')}
+          </button>
           <button type="button" class="row-button" onClick={() => void markUnread(app, chat)}>
             <Icon name="unread" /> {t('panels-mark-unread')}
           </button>

@@ -105,7 +105,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
           <IconButton icon="down" label={t('chat-to-newest')} onClick={() => app.toEnd(chat)} />
         </div>
       )}
-      <Viewer app={app} chat={chat} />
+      <Viewer app={app} chat={chat} viewed={chat.viewed} items={chat.timeline.items} />
       {menu && subject?.type === 'message' && <Menu key={menu.key} app={app} chat={chat} item={subject} request={menu} close={() => setMenu(undefined)} />}
     </div>
   );

@@ -1,6 +1,7 @@
 /** The viewer: one picture of a chat on the whole screen, with zoom, and a way to its neighbours. */
 
-import type { FileInfo, MessageItem } from '@iris/sdk';
+import type { FileInfo, Item, MessageItem } from '@iris/sdk';
+import type { Signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { isPicture, type PictureItem } from '../model/albums.js';
@@ -31,15 +32,20 @@ interface Props {
   chat: Chat;
 }
 
-/** Shows the picture that the chat names. It closes when that is deleted or has expired. */
-export function Viewer({ app, chat }: Props): JSX.Element | null {
-  const key = chat.viewed.value;
-  const pictures = chat.timeline.items.filter(isPicture).filter((item) => item.key === key || !chat.folds(item.from));
-  const item = pictures.find((one) => one.key === key);
-  return item ? <ViewerDialog app={app} chat={chat} item={item} pictures={pictures} /> : null;
+interface ViewerProps extends Props {
+  /** The key of the picture that is shown. */
+  viewed: Signal<string | undefined>;
 }
 
-function ViewerDialog({ app, chat, item, pictures }: Props & { item: PictureItem; pictures: readonly PictureItem[] }): JSX.Element {
+/** Shows one of the pictures among `items`. It closes when that is deleted or has expired. */
+export function Viewer({ app, chat, viewed, items }: ViewerProps & { items: readonly Item[] }): JSX.Element | null {
+  const key = viewed.value;
+  const pictures = items.filter(isPicture).filter((item) => item.key === key || !chat.folds(item.from));
+  const item = pictures.find((one) => one.key === key);
+  return item ? <ViewerDialog app={app} chat={chat} viewed={viewed} item={item} pictures={pictures} /> : null;
+}
+
+function ViewerDialog({ app, chat, viewed, item, pictures }: ViewerProps & { item: PictureItem; pictures: readonly PictureItem[] }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const area = useRef<HTMLDivElement>(null);
   const [room, setRoom] = useState<Size>({ width: 1, height: 1 });
@@ -47,7 +53,7 @@ function ViewerDialog({ app, chat, item, pictures }: Props & { item: PictureItem
   const [chosen, setChosen] = useState<{ key: string; view: View }>();
   const [loaded, setLoaded] = useState<{ key: string; size: Size }>();
   const closed = (): void => {
-    chat.viewed.value = undefined;
+    viewed.value = undefined;
   };
   const close = (): void => dialog.current?.close();
   useOverlay(close);
@@ -68,7 +74,7 @@ function ViewerDialog({ app, chat, item, pictures }: Props & { item: PictureItem
     view: viewOf(chosen),
     change: (next) => setChosen((former) => ({ key, view: next(viewOf(former)) })),
     step: (by) => {
-      chat.viewed.value = pictures[at + by]?.key ?? key;
+      viewed.value = pictures[at + by]?.key ?? key;
     },
     close,
   };

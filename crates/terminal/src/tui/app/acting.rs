@@ -81,6 +81,7 @@ impl App {
         match (slash, &target) {
             (SlashCommand::Message(command), _) => self.act_on_message(command, selected),
             (SlashCommand::File { path, caption, as_file }, _) => self.send_file(path, caption, as_file),
+            (SlashCommand::Gallery, _) => self.list_files(target),
             (SlashCommand::Poll(text), _) => self.send_poll(&text),
             (SlashCommand::Timer(seconds), _) => _ = self.send_to_open(Draft::timer(seconds), None),
             (SlashCommand::Resend, _) => self.resend(id),

@@ -170,6 +170,12 @@ impl App {
         self.search = Some(Search { text, ..Search::default() });
     }
 
+    /// Shows the files of a conversation like the hits of a search.
+    pub(super) fn list_files(&mut self, with: iris_client::Target) {
+        self.effects.push(Effect::Gallery(with));
+        self.search = Some(Search { is_gallery: true, ..Search::default() });
+    }
+
     /// Records the number of the search that has begun. `None` means that the client has refused it.
     pub(crate) fn searching(&mut self, query: Option<QueryNumber>) {
         match &mut self.search {

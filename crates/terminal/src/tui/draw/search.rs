@@ -31,24 +31,30 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App, search: &Search, area: Rect
     let fitting = usize::from(area.height).saturating_sub(2 + lines.len()).max(1);
     let first = (search.selected + 1).saturating_sub(fitting);
     for (index, hit) in search.hits.iter().enumerate().skip(first).take(fitting) {
-        let line = hit_line(app, hit, &search.text, columns);
+        let line = hit_line(app, hit, search, columns);
         lines.push(if index == search.selected { line.reversed() } else { line });
     }
+    let title = if search.is_gallery { t!("gallery-title") } else { t!("search-title", text = search.text) };
     let block = Block::bordered()
-        .title(format!(" {} ", cut(&t!("search-title", text = search.text), columns)))
+        .title(format!(" {} ", cut(&title, columns)))
         .title_bottom(Line::from(format!(" ↑↓  {} ", t!("escape-closes"))).right_aligned());
     frame.render_widget(Clear, area);
     frame.render_widget(Paragraph::new(lines).block(block), area);
 }
 
-fn hit_line(app: &App, hit: &Hit, wanted: &str, columns: usize) -> Line<'static> {
+fn hit_line(app: &App, hit: &Hit, search: &Search, columns: usize) -> Line<'static> {
     let title = app
         .threads
         .get(&hit.conversation)
         .map_or_else(|| hit.with.to_string(), |thread| thread.title.clone());
     let place = format!(" {:>8} {} ", app.calendar.short(hit.item.sent_at), cut(&title, columns / 4));
     let text = hit.item.message().map(summary).unwrap_or_default();
-    let text = format!("{}: {}", name(&hit.item.from, &app.me), from_match(&text, wanted));
+    let folds = app.threads.get(&hit.conversation).is_some_and(|thread| app.folds(thread, &hit.item.from));
+    let text = if folds && search.is_gallery {
+        t!("blocked-folded")
+    } else {
+        format!("{}: {}", name(&hit.item.from, &app.me), from_match(&text, &search.text))
+    };
     let text = cut(&text, columns.saturating_sub(width(&place)));
     Line::from(vec![Span::from(place).dim(), Span::from(text)])
 }
