@@ -11,7 +11,7 @@ import { emojiList } from './emoji.mjs';
 import { reorder } from './reorder.mjs';
 
 /** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
-const MODULE_BYTES_MAX = 760_000;
+const MODULE_BYTES_MAX = 800_000;
 
 const here = import.meta.dirname;
 const out = process.argv[2] ?? here;

@@ -173,6 +173,14 @@ class Client:
         (event,) = await self.request("download", {**_pointer(message), "path": os.path.abspath(path)})
         return str(event.fields["path"])
 
+    async def export(self, path: Path, *, user: str | None = None, group: str | None = None) -> Fields:
+        """Saves the chat with a `user` or of a `group`, or else all of this user's data, as a ZIP file that is not encrypted.
+
+        `path` is the file or its folder. Returns the fields of the event `exported`. Progress comes as the event `exporting`.
+        """
+        (event,) = await self.request("export", _given(**{"with": user}, group=group, path=os.path.abspath(path)))
+        return event.fields
+
     async def history(self, *, user: str | None = None, group: str | None = None, limit: int = 50) -> list[Message]:
         """Returns the texts among the last `limit` entries of the chat with a `user` or of a `group`, the oldest first."""
         events = await self.request("history", _given(**{"with": user}, group=group, limit=limit))

@@ -50,7 +50,7 @@ class _Question:
     events: list[Event] = field(default_factory=list)
 
     def take(self, event: Event) -> None:
-        if self.answer.done() or event.name in ("queued", "transfer"):
+        if self.answer.done() or event.name in ("queued", "transfer", "exporting"):
             return
         self.events.append(event)
         if event.name == "error":
@@ -173,7 +173,7 @@ class Connection:
         if question:
             question.take(event)
         # The answer to a cancelled call has no question any more, and is no news: a history would look like new messages.
-        is_news = reference is None or "number" in event.fields or event.name in ("queued", "transfer")
+        is_news = reference is None or "number" in event.fields or event.name in ("queued", "transfer", "exporting")
         if is_news or (event.name == "error" and not question):
             _report(event)
             self.backlog.put(event)

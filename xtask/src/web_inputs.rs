@@ -22,6 +22,7 @@ const INPUTS: &[&str] = &[
     "crates/client-keys/src/",
     "crates/client-timeline/src/",
     "crates/client-json/src/",
+    "crates/client-export/src/",
     "crates/client-web/src/",
     "crates/e2ee/src/",
     "crates/media/src/",

@@ -37,6 +37,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("phone.browser.test.mjs", "a draft keeps its quote"),
     ("alerts.browser.test.mjs", "on a phone"),
     ("catching-up.browser.test.mjs", "on a phone"),
+    ("polls-gallery-export.browser.test.mjs", "on a desktop"),
     ("habits.browser.test.mjs", "a chat follows the keyboard"),
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),

@@ -15,6 +15,7 @@ use tokio::time::{Instant, sleep_until};
 
 use self::commands::HeldCommand;
 use crate::error::Result;
+use crate::exports::{self, Running};
 use crate::files::Lookups;
 use crate::history::Histories;
 use crate::tally::Tally;
@@ -64,6 +65,7 @@ pub async fn run<O: Output>(
         histories: Histories::default(),
         list_query: None,
         lookups: Lookups::default(),
+        export: None,
         watched: BTreeSet::new(),
         storing: None,
     };
@@ -73,8 +75,12 @@ pub async fn run<O: Output>(
     if ran.is_ok() {
         ran = script.finish(&mut events).await.map(|postponed| deadline = postponed);
     }
-    let Script { client, mut writer, held, lookups, .. } = script;
-    let abandoned = held.into_iter().map(|held| held.reference).chain(lookups.abandon()).collect();
+    let Script { client, mut writer, held, lookups, export, .. } = script;
+    let mut abandoned = Vec::from_iter(held.into_iter().map(|held| held.reference).chain(lookups.abandon()));
+    if let Some(Running { export, reference }) = export {
+        export.cancel().await;
+        abandoned.push(reference);
+    }
     let closed = close(client, events, &mut writer, abandoned, deadline).await;
     ran?;
     let mut tally = writer.tally;
@@ -140,6 +146,7 @@ struct Script<O> {
     /// no such query.
     list_query: Option<QueryNumber>,
     lookups: Lookups,
+    export: Option<Running>,
     /// Users whose presence the script watches. Each is paired with a group shared with this user, or with `None` if
     /// the two are contacts through their direct conversation.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
@@ -162,6 +169,10 @@ impl<O: Output> Script<O> {
                 }
                 Some((download, found)) = self.lookups.next() => {
                     self.download(download, found).await?;
+                    continue;
+                }
+                Some(state) = exports::next(&mut self.export) => {
+                    self.export_changed(state)?;
                     continue;
                 }
                 input = inputs.recv() => input,
@@ -195,12 +206,15 @@ impl<O: Output> Script<O> {
         Ok(())
     }
 
-    /// Executes the commands in `held` and `lookups`, because a closing client takes none, and waits for the transfers. Returns
-    /// the deadline for the end, which each progress of a transfer postpones.
+    /// Executes the commands in `held` and `lookups`, because a closing client takes none, and waits for the transfers and
+    /// the export. Returns the deadline for the end, which each progress of these postpones.
     async fn finish(&mut self, events: &mut Events) -> Result<Instant> {
         let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
         while self.writer.tally.refusal.is_none()
-            && !(self.held.is_empty() && self.lookups.count() == 0 && self.writer.tally.transfers.is_empty())
+            && !(self.held.is_empty()
+                && self.lookups.count() == 0
+                && self.export.is_none()
+                && self.writer.tally.transfers.is_empty())
         {
             self.writer.confirm_handled(events);
             tokio::select! {
@@ -212,6 +226,10 @@ impl<O: Output> Script<O> {
                     self.report(report).await?;
                 }
                 Some((download, found)) = self.lookups.next() => self.download(download, found).await?,
+                Some(state) = exports::next(&mut self.export) => {
+                    deadline = Instant::now() + QUIT_TIME_LIMIT;
+                    self.export_changed(state)?;
+                }
                 () = sleep_until(deadline) => break,
             }
         }

@@ -10,6 +10,7 @@
 
 mod confirmations;
 mod error;
+mod exports;
 mod files;
 mod history;
 mod input;

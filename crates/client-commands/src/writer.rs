@@ -125,6 +125,19 @@ impl<O: Output> Writer<O> {
         self.line(&JsonEvent::Error(error.into()), reference)
     }
 
+    /// Writes an event that only this loop has, with the `ref` of its command.
+    pub(crate) fn own_event(
+        &mut self,
+        name: &str,
+        mut fields: Value,
+        reference: Option<Value>,
+    ) -> Result<()> {
+        if let Some(reference) = reference {
+            fields["ref"] = reference;
+        }
+        Ok(self.output.write(json!({name: fields}))?)
+    }
+
     fn transfer(&mut self, transfer: &Transfer) -> Result<()> {
         self.tally.observe_transfer(transfer);
         let of_download = if transfer.is_over() {
@@ -132,11 +145,12 @@ impl<O: Output> Writer<O> {
         } else {
             self.downloads.get(&transfer.number).cloned()
         };
-        if let Some((name, mut fields)) = files::event(transfer) {
-            if let Some(reference) = transfer.reference.as_ref().and_then(reference_value).or(of_download) {
-                fields["ref"] = reference;
-            }
-            self.output.write(json!({name: fields}))?;
+        if let Some((name, fields)) = files::event(transfer) {
+            self.own_event(
+                name,
+                fields,
+                transfer.reference.as_ref().and_then(reference_value).or(of_download),
+            )?;
         }
         Ok(())
     }

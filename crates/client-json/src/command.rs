@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 65] = [
+pub const NAMES: [&str; 66] = [
     "send",
     "history",
     "conversations",
@@ -73,6 +73,7 @@ pub const NAMES: [&str; 65] = [
     "webhook_add",
     "webhook_remove",
     "download",
+    "export",
     "cancel",
     "handled",
     "quit",
@@ -112,6 +113,12 @@ pub enum Command {
     Download {
         place: Place,
         message: Reference,
+        rest: Map<String, Value>,
+    },
+    /// Exports one conversation, or without `place` all of the user's data. `rest` has the further fields, which say where
+    /// (`iris chat --json` only).
+    Export {
+        place: Option<Place>,
         rest: Map<String, Value>,
     },
     /// Ends the transfer with this number (`iris chat --json` only).

@@ -107,6 +107,7 @@ pub fn dispatch(
         }
         Command::SendFile { .. }
         | Command::Download { .. }
+        | Command::Export { .. }
         | Command::Cancel(_)
         | Command::Hooks(_, HookCommand::Add(_))
         | Command::Handled(_)

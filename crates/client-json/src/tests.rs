@@ -324,6 +324,7 @@ fn timeline_cases() -> Vec<(Value, Command)> {
         ),
         (json!({"chats": {}}), Command::Chats),
         (json!({"fetch_history": {"with": "bob"}}), Command::FetchHistory(place.clone())),
+        (json!({"export": {"path": "."}}), Command::Export { place: None, rest: rest.clone() }),
         (
             json!({"download": {"with": "bob", "message": named, "path": "."}}),
             Command::Download { place: place.clone(), message, rest },

@@ -111,6 +111,9 @@ pub struct TimelinePage {
     /// `true` if the device lacks a part of the page. It fetches that when it is connected, and then sends
     /// [`TimelineNotice::Changed`].
     pub is_fetching: bool,
+    /// `true` if marks of doubt may be missing, because a device was lost or an identity has changed since the items were stored.
+    /// The device checks them again when it is connected, and ends a [`TimelineQuery::Fetch`] only afterwards.
+    pub is_checking: bool,
     /// Newest `seq` of the conversation, hidden messages included. Mark it as read when the user has seen the last item.
     pub last_seq: Seq,
     /// Seconds after which new messages disappear.
@@ -179,6 +182,7 @@ impl TimelinePage {
             has_older: false,
             has_newer: false,
             is_fetching: false,
+            is_checking: false,
             last_seq: Seq(0),
             timer: None,
         }

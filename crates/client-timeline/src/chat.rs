@@ -186,6 +186,11 @@ impl Chat {
         }
     }
 
+    /// Returns `true` if the timer was on when the message `seq` was sent, as far as the device knows.
+    pub(super) fn had_timer_at(&self, seq: Seq) -> bool {
+        self.timers.iter().rfind(|timer| timer.seq < seq).is_some_and(|timer| timer.lifetime.is_some())
+    }
+
     /// Returns `true` if a signed timer explains a stub. Only ids date messages here, because the server chooses `sent_at`.
     pub(super) fn explains(&self, stub: &HistoryEntry, now: Timestamp) -> bool {
         let written = stub.id.timestamp();

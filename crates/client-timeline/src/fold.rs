@@ -14,18 +14,20 @@ pub(super) struct Folded {
     pub(super) kind: ItemKind,
     pub(super) is_doubtful: bool,
     pub(super) reply_to: Option<Reference>,
+    /// `true` if the author has signed a lifetime.
+    pub(super) has_lifetime: bool,
 }
 
 /// Returns what people see of a message by `author`. `relations` are [`Relations::winners`].
 pub(super) fn fold(author: &UserId, body: &Body, relations: &Relations) -> Folded {
-    let only = |kind| Folded { kind, is_doubtful: is_doubtful(body), reply_to: None };
+    let only = |kind| Folded { kind, is_doubtful: is_doubtful(body), reply_to: None, has_lifetime: false };
     if let Some(deletion) = relations.deletion(author) {
         let kind = ItemKind::Deleted { by: deletion.by.clone() };
-        return Folded { kind, is_doubtful: deletion.is_doubtful, reply_to: None };
+        return Folded { kind, is_doubtful: deletion.is_doubtful, reply_to: None, has_lifetime: false };
     }
-    let (text, reply_to, file) = match Content::of(body) {
-        Some(Content::Message { text, reply_to, file, .. }) => (text, reply_to, file),
-        Some(Content::Unknown { text: Some(text), .. }) => (text, None, None),
+    let (text, reply_to, file, lifetime) = match Content::of(body) {
+        Some(Content::Message { text, reply_to, file, lifetime }) => (text, reply_to, file, lifetime),
+        Some(Content::Unknown { text: Some(text), .. }) => (text, None, None, None),
         Some(Content::Timer { lifetime, .. }) => return only(ItemKind::Timer { seconds: lifetime }),
         _ if body.kind() == BodyKind::CHANGE => return only(ItemKind::Change(body.clone())),
         _ if Legibility::of(body) < Legibility::Readable => return only(ItemKind::Unreadable(body.kind())),
@@ -50,7 +52,12 @@ pub(super) fn fold(author: &UserId, body: &Body, relations: &Relations) -> Folde
         ..MessageItem::default()
     };
     let is_doubtful = doubt.is_some();
-    Folded { kind: ItemKind::Message(Box::new(message)), is_doubtful, reply_to }
+    Folded {
+        kind: ItemKind::Message(Box::new(message)),
+        is_doubtful,
+        reply_to,
+        has_lifetime: lifetime.is_some(),
+    }
 }
 
 /// Returns the part of a message that is in doubt. Of several, it is the one that matters most to a reader.

@@ -26,6 +26,8 @@ pub struct Item {
     pub is_doubtful: bool,
     /// Time at which the item disappears.
     pub expires_at: Option<Timestamp>,
+    /// `true` if it disappears by the timer of its chat, and not only by the organisation's retention.
+    pub is_timed: bool,
     pub kind: ItemKind,
 }
 
@@ -177,6 +179,7 @@ impl Item {
             is_encrypted: false,
             is_doubtful: false,
             expires_at: None,
+            is_timed: false,
             kind,
         }
     }

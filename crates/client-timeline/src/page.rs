@@ -83,6 +83,7 @@ impl Transaction<'_> {
         let anchor = lines.lines.iter().find(|line| line.position >= window.split);
         let anchor = anchor.filter(|line| is_around && (line.position == window.split || !lacks_anchor));
         let anchor = anchor.map(|line| line.item.key.clone());
+        let is_checking = lines.lines.iter().any(|line| line.is_outdated(self.head.epoch));
         let items = lines.lines.into_iter().map(|line| view.complete(self, line)).collect();
         let need = Need {
             seq: Some(first).filter(|first| chat.lacks_from(*first)),
@@ -94,6 +95,7 @@ impl Transaction<'_> {
             has_older: lines.has_older || chat.hole().is_some(),
             has_newer: lines.has_newer,
             is_fetching: need.seq.is_some() || need.message.is_some(),
+            is_checking,
             last_seq: Seq(chat.newest),
             ..TimelinePage::new(with.clone(), conversation, items)
         };

@@ -98,7 +98,7 @@ impl<'a> View<'a> {
         let changes = relations.edits.iter().chain(&relations.reactions);
         let last_change = changes.map(|change| change.seq).max().unwrap_or_default();
         self.add_unsent_relations(&entry.from, Some(entry.id), number, &mut relations);
-        let Folded { kind, is_doubtful, reply_to } = fold(&entry.from, &entry.body, &relations);
+        let Folded { kind, is_doubtful, reply_to, has_lifetime } = fold(&entry.from, &entry.body, &relations);
         let has_notified_all = entry.body.attributes().mentions_all;
         let item = Item {
             seq: Some(entry.seq),
@@ -107,6 +107,7 @@ impl<'a> View<'a> {
             is_encrypted: is_decrypted(&entry.body) || Legibility::of(&entry.body) == Legibility::Keyless,
             is_doubtful,
             expires_at,
+            is_timed: has_lifetime,
             ..Item::new(key, entry.from, entry.sent_at, kind)
         };
         let checked_in = is_checked.then_some(epoch);
@@ -117,11 +118,12 @@ impl<'a> View<'a> {
         let message = &unsent.message;
         let mut relations = Relations::default();
         self.add_unsent_relations(self.me, message.id, Some(message.number), &mut relations);
-        let Folded { kind, reply_to, .. } = fold(self.me, &message.body, &relations);
+        let Folded { kind, reply_to, has_lifetime, .. } = fold(self.me, &message.body, &relations);
         let item = Item {
             id: message.id,
             outbox_number: Some(message.number),
             sending: Some(if message.is_queued { Sending::Queued } else { Sending::Waiting }),
+            is_timed: has_lifetime,
             ..Item::new(own_key(message.number), self.me.clone(), unsent.at.unwrap_or(self.now), kind)
         };
         Line { reply_to, ..Line::new(UNSENT + Position::from(message.number.0), item) }
@@ -157,6 +159,10 @@ impl<'a> View<'a> {
     /// Returns the item of a line with its styles and its quote.
     pub(super) fn complete(&mut self, transaction: &mut Transaction<'_>, line: Line) -> Item {
         let Line { mut item, reply_to, has_notified_all, .. } = line;
+        // Webhooks and clients of release 0.2 sign no lifetime, and the server applies the timer for them.
+        if let Some(seq) = item.seq.filter(|_| item.expires_at.is_some()) {
+            item.is_timed |= transaction.chat(self.conversation).is_some_and(|chat| chat.had_timer_at(seq));
+        }
         if let ItemKind::Message(message) = &mut item.kind {
             message.reply_to = reply_to.map(|reference| self.quote(transaction, &reference));
             if !transaction.is_missing_rows() {

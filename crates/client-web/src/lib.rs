@@ -5,7 +5,8 @@
 //! SDK (`web/sdk`) provides those of the browser.
 //!
 //! - [`Machine`] is one device of a user. It also runs natively, for tests.
-//! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`, and `files.rs` the encryption of files.
+//! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`, `files.rs` the encryption of files, and
+//!   `export.rs` the writing of exports.
 //! - [`iris_client_json::machine`] has the JSON types around events, from which those of TypeScript are generated.
 //!
 //! Offsets, `seq` and times in milliseconds are JSON numbers. They are exact up to 2^53 and stay far below.
@@ -17,6 +18,8 @@ mod bindings;
 #[path = "../../protocol/tests/vectors/client_fields.rs"]
 mod client_fields;
 mod command;
+#[cfg(target_arch = "wasm32")]
+mod export;
 #[cfg(target_arch = "wasm32")]
 mod files;
 #[cfg(feature = "vectors")]

@@ -28,6 +28,7 @@ pub struct Client {
     commands: mpsc::Sender<Command>,
     mode: EncryptionMode,
     server_url: Arc<str>,
+    pub(crate) identity: Arc<(iris_types::UserId, iris_types::DeviceId)>,
 }
 
 /// Result of [`Client::close`].
@@ -147,6 +148,7 @@ impl ClientBuilder {
             delivers_relations,
         } = self;
         let server_url = crate::hooks::server_url(&options.server).into();
+        let identity = Arc::new((options.user.clone(), options.device.clone()));
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -189,7 +191,7 @@ impl ClientBuilder {
         let readers = Readers::new(reports_changes);
         let driver = Driver::new(core, connector, database, transfers, readers, Arc::clone(&queue), inbox);
         start(driver);
-        Ok((Client { commands, mode, server_url }, Events::new(queue), references))
+        Ok((Client { commands, mode, server_url, identity }, Events::new(queue), references))
     }
 }
 

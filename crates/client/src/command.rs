@@ -37,6 +37,15 @@ pub(crate) enum Command {
         destination: PathBuf,
         reply: oneshot::Sender<Result<TransferNumber, QueryError>>,
     },
+    OpenFile {
+        with: Target,
+        file: Box<FileInfo>,
+        reply: oneshot::Sender<Result<crate::files::Opened, QueryError>>,
+    },
+    AskForExport {
+        command: Box<iris_client_json::Command>,
+        reply: oneshot::Sender<Result<Vec<ClientEvent>, iris_client_json::CommandError>>,
+    },
     CancelTransfer {
         number: TransferNumber,
         reply: oneshot::Sender<bool>,

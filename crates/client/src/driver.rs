@@ -243,6 +243,12 @@ impl Driver {
             Some(Command::Download { with, file, destination, reply }) => {
                 let _ = reply.send(self.transfers.download(with, *file, destination));
             }
+            Some(Command::OpenFile { with, file, reply }) => {
+                drop(reply.send(self.transfers.open(with, *file)))
+            }
+            Some(Command::AskForExport { command, reply }) => {
+                self.readers.exports.ask(*command, reply, &mut self.core, self.clock.now());
+            }
             Some(Command::CancelTransfer { number, reply }) => {
                 let _ = reply.send(self.transfers.cancel(number));
             }

@@ -15,8 +15,9 @@ mod transfer;
 mod transfers;
 mod upload;
 
+pub(crate) use download::create_free;
 pub use error::TransferError;
-pub(crate) use folder::Folder;
+pub(crate) use folder::{Folder, Scratch, blocking};
 pub(crate) use transfer::Upload;
 pub use transfer::{MetadataFallback, NewFile, Transfer, TransferNumber, TransferState};
-pub(crate) use transfers::{TransferEvent, Transfers, UploadChange};
+pub(crate) use transfers::{Opened, TransferEvent, Transfers, UploadChange};

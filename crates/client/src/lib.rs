@@ -156,6 +156,8 @@ mod database;
 mod driver;
 mod error;
 pub mod event;
+mod export;
+mod export_answers;
 mod files;
 mod first_layout;
 mod hooks;
@@ -184,6 +186,7 @@ pub use client::{Client, ClientBuilder, Closed};
 pub use content::{ContentError, Draft};
 pub use database::delete_database;
 pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenError};
+pub use export::{Export, ExportError, ExportState, NewExport};
 pub use files::{MetadataFallback, NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
     Anchor, ChatSummary, Content, Details, Doubt, FileInfo, FileKey, FirstKey, Hit, InvitationSecret, Item,
@@ -191,6 +194,7 @@ pub use iris_client_core::{
     PollResult, Quote, QuoteState, Reaction, RecoveryKey, Reference, SearchBatch, Sending, TimelineNotice,
     TimelinePage, TimelineQuery, mentions, pieces,
 };
+pub use iris_client_export::{ExportCounts, ExportProgress};
 pub use iris_types::files::FileRefusal;
 pub use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret, PostFault, RefusedPost};
 pub use iris_types::structure::{BlockType, Span, Structure, Style};

@@ -7,6 +7,8 @@ use iris_types::Target;
 use iris_types::limits::DROPPABLE_EVENTS_MAX;
 use tokio::sync::{broadcast, oneshot};
 
+use crate::export_answers::Answers;
+
 /// The readers of the timeline.
 #[derive(Debug)]
 pub(crate) struct Readers {
@@ -16,6 +18,7 @@ pub(crate) struct Readers {
     changes: broadcast::Sender<Option<Target>>,
     /// `true` if the application wants events about changes.
     reports_changes: bool,
+    pub(crate) exports: Answers,
 }
 
 impl Readers {
@@ -24,6 +27,7 @@ impl Readers {
             pages: BTreeMap::new(),
             changes: broadcast::Sender::new(DROPPABLE_EVENTS_MAX),
             reports_changes,
+            exports: Answers::default(),
         }
     }
 
@@ -38,13 +42,15 @@ impl Readers {
         self.changes.subscribe()
     }
 
-    /// Ends the subscriptions, because the client has closed.
+    /// Ends the subscriptions and the exports, because the client has closed.
     pub(crate) fn close(&mut self) {
         self.changes = broadcast::Sender::new(1);
+        self.exports = Answers::default();
     }
 
     /// Takes an event of the client core. Returns it if the application gets it.
     pub(crate) fn intercept(&mut self, event: ClientEvent) -> Option<ClientEvent> {
+        let event = self.exports.intercept(event)?;
         match event {
             ClientEvent::Timeline(TimelineNotice::Page { query, page })
                 if self.pages.contains_key(&query) =>

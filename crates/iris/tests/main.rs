@@ -27,6 +27,7 @@ mod edges_apart;
 mod encryption;
 mod entrances;
 mod exit_codes;
+mod exports;
 mod files;
 mod gateways;
 mod groups;

@@ -200,6 +200,12 @@ transfer-failed = {$name}: {$reason}
 transfer-keeps-location = {$name} wurde nicht gesendet: Ein Aufnahmeort darin lässt sich nicht entfernen. /original sendet die Datei unverändert.
 transfer-as-file = {$name} lässt sich nicht als Bild senden. /original sendet die Datei unverändert, mit Metadaten.
 saved = Gespeichert als {$path}
+export-language = de
+export-running = Export: {$percent} %. /cancel bricht ihn ab.
+export-busy = Ein Export läuft. /cancel bricht ihn ab.
+export-cancelled = Der Export ist abgebrochen.
+export-lacks = Gespeichert als {$path}. In index.html steht, was fehlt.
+export-no-room = In {$path} ist kein Platz für den Export. Keine Nachricht ist verloren.
 no-transfer = Gerade wird keine Datei gesendet oder gespeichert.
 
 ## Search
@@ -315,6 +321,7 @@ command-forward = die letzte Nachricht an einen Chat der Liste senden
 command-file = eine Datei senden; Bilder und Videos ohne Aufnahmeort
 command-original = eine Datei unverändert senden
 command-save = die letzte Datei speichern
+command-export = diesen Chat oder alle deine Daten als unverschlüsselte ZIP-Datei speichern
 command-cancel = Senden oder Speichern einer Datei abbrechen
 command-timer = neue Nachrichten verschwinden lassen, nach 1h bis 90d
 command-receipts = wer deine letzte Nachricht erhalten und gelesen hat

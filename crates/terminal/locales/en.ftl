@@ -191,6 +191,12 @@ transfer-failed = {$name}: {$reason}
 transfer-keeps-location = {$name} was not sent: it may have a location that cannot be removed. /original sends it as it is.
 transfer-as-file = {$name} cannot be sent as a picture. /original sends it as it is, with its metadata.
 saved = Saved as {$path}
+export-language = en
+export-running = Exporting: {$percent} %. /cancel ends it.
+export-busy = An export is running. /cancel ends it.
+export-cancelled = The export is cancelled.
+export-lacks = Saved as {$path}. Its index.html says what it lacks.
+export-no-room = There is no room for the export at {$path}. No message is lost.
 no-transfer = No file is being sent or saved.
 
 ## Search
@@ -306,6 +312,7 @@ command-forward = send the last message to a conversation of the list
 command-file = send a file; a picture or video loses its location
 command-original = send a file as it is
 command-save = save the last file
+command-export = save this conversation, or all your data, as a ZIP file without encryption
 command-cancel = stop sending or saving a file
 command-timer = let new messages disappear, after 1h to 90d
 command-receipts = who has your last message, and who has read it

@@ -85,10 +85,14 @@ pub(crate) async fn run(
         bots,
         administrators,
         forwarding: Forwarding::new(state_dir),
+        export: None,
         rendered_at: None,
     };
     let refusal = screen.run(&mut terminal).await?;
-    let Screen { app, client, events, .. } = screen;
+    let Screen { app, client, events, export, .. } = screen;
+    if let Some(export) = export {
+        export.cancel().await;
+    }
     let closed = crate::ending::close(client, events, |report| check_failure(&report));
     let closed = closed.await?;
     drop(restored);
@@ -129,6 +133,7 @@ struct Screen {
     bots: Bots,
     administrators: iris_client::AdministratorFinder,
     forwarding: Forwarding,
+    export: Option<iris_client::Export>,
     rendered_at: Option<Instant>,
 }
 
@@ -139,6 +144,7 @@ enum ScreenEvent {
     Client(Option<Report>),
     Input(Option<Input>),
     Bots(Vec<iris_client::UserId>),
+    Export(Result<iris_client::ExportState, iris_client::ExportError>),
     Time,
     Signal,
 }
@@ -187,6 +193,12 @@ impl Screen {
                 }
                 ScreenEvent::Input(Some(input)) => self.input(input),
                 ScreenEvent::Bots(found) => self.app.bots.extend(found),
+                ScreenEvent::Export(state) => {
+                    if !matches!(state, Ok(iris_client::ExportState::Running(_))) {
+                        self.export = None;
+                    }
+                    self.app.export_changed(&state);
+                }
                 ScreenEvent::Time => {}
                 ScreenEvent::Client(None) | ScreenEvent::Input(None) | ScreenEvent::Signal => {
                     return Ok(None);
@@ -214,6 +226,7 @@ impl Screen {
             input = keys.recv() => ScreenEvent::Input(input),
             report = self.events.report() => ScreenEvent::Client(report),
             found = self.bots.next_found() => ScreenEvent::Bots(found),
+            Some(state) = async { Some(self.export.as_mut()?.next().await) } => ScreenEvent::Export(state),
             () = tokio::time::sleep(wait) => ScreenEvent::Time,
         }
     }
@@ -320,6 +333,12 @@ impl Screen {
                     self.taken(begun)?;
                 }
                 Effect::Cancel(number) => _ = self.client.cancel_transfer(number).await?,
+                Effect::Export { with, path } => {
+                    let mut export = iris_client::NewExport::new(with, files::expand(&path));
+                    export.language = crate::words::t!("export-language");
+                    self.export = Some(self.client.export(export));
+                }
+                Effect::CancelExport => self.export = None,
                 Effect::DiscardLost(lost) => drop(self.client.discard_lost(lost).await?),
                 Effect::ListLosses => self.app.set_losses(&self.client.core_losses().await?),
                 Effect::Ask(question, purpose) => {

@@ -141,6 +141,13 @@ export interface CommandFields {
     message: Pointer;
     path: string;
   };
+  export: {
+    conversation?: string | undefined;
+    with?: string | undefined;
+    group?: string | undefined;
+    path: string;
+    language?: string | undefined;
+  };
   cancel: { transfer: number };
   handled: { number: number };
   quit: Record<string, never>;

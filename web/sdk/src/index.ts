@@ -31,6 +31,7 @@ export { machineCommands, outgoing, type Body, type Peer, type Reader } from './
 export type { Encryption } from './encryption.js';
 export type { CannotRead, KeyChange, KeysChanged } from './encryption-events.js';
 export { IrisError, type LocalCode } from './error.js';
+export type { ExportCounts, ExportOptions, ExportProgress } from './export.js';
 export type { Groups, NewGroup, Presence } from './features.js';
 export type { Files } from './files.js';
 export type { Fetch } from './files/remote.js';

@@ -8,6 +8,7 @@ import * as old from './deprecated.js';
 import { forgetDeviceName } from './device-name.js';
 import { Emitter, type Handler } from './emitter.js';
 import { Encryption } from './encryption.js';
+import { type ExportOptions, type ExportProgress, runExport } from './export.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
 import { Remote } from './files/remote.js';
@@ -324,6 +325,16 @@ export class Iris {
   /** Fetches and stores the next page of a conversation's history that the device lacks. */
   async fetchOlder(place: With): Promise<void> {
     await this.#commands.ask('done', 'fetch_history', placeOf(place));
+  }
+
+  /**
+   * Writes a chat, or all of the user's data, as a ZIP file of JSON, HTML and files, which is not encrypted. It leaves out deleted content
+   * and messages under a chat's timer. It waits for a connection. At the end `destination` is closed, and after a failure aborted.
+   *
+   * @throws `no_room`, `file_unwritable`, `cancelled`, `restored` or `unknown_conversation`.
+   */
+  export(destination: WritableStream<Uint8Array>, options: ExportOptions = {}): Promise<ExportProgress> {
+    return runExport({ user: this.user, call: this.#call, files: this.files, closed: this.#closed.signal }, destination, options);
   }
 
   /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */

@@ -95,6 +95,8 @@ export interface ItemHead {
   doubtful?: true;
   /** The time at which the item disappears. */
   expires_at?: number;
+  /** It disappears by the timer of its chat, and not only by the organisation's retention. */
+  timed?: true;
 }
 
 /** The blocks, styles, links and colours of a notice. Show it in place of the text, and show with each link where it leads. */
@@ -238,5 +240,7 @@ export type TimelinePage = With & {
   last_seq: number;
   /** The device lacks a part of what was asked for, and fetches it. A notice follows. */
   fetching: boolean;
+  /** Marks of doubt may be missing, and the device checks the items again. */
+  checking?: true;
   conversation: string;
 };

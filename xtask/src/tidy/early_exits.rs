@@ -16,6 +16,7 @@ const CHECKED: &[&str] = &[
     "crates/client-keys/",
     "crates/client-timeline/",
     "crates/client-json/",
+    "crates/client-export/",
     "crates/client-web/",
     "crates/client/",
     "crates/link/",

@@ -5,8 +5,8 @@
 
 use iris_client::internal::Report;
 use iris_client::{
-    ClientError, ConversationId, FileInfo, MetadataFallback, NewFile, PresenceTarget, QueryError,
-    QueryNumber, Reference, UserId,
+    ClientError, ConversationId, ExportError, ExportState, FileInfo, MetadataFallback, NewFile,
+    PresenceTarget, QueryError, QueryNumber, Reference, UserId,
 };
 use iris_client_core::{ClientCore, ClientEvent, Query};
 use iris_client_json::{
@@ -18,6 +18,7 @@ use serde_json::{Map, Value};
 
 use super::Script;
 use crate::error::Result;
+use crate::exports::{self, Running};
 use crate::files::{self, Download};
 use crate::history::History;
 use crate::{Output, tally};
@@ -75,6 +76,7 @@ impl<O: Output> Script<O> {
             Command::Download { place, message, rest } => {
                 return self.look_up_file(place, message, rest, reference).await;
             }
+            Command::Export { place, rest } => return self.export(place, rest, reference).await,
             Command::Cancel(number) => {
                 self.client.cancel_transfer(number.into()).await?;
                 self.writer.done(reference.as_ref())?;
@@ -182,19 +184,56 @@ impl<O: Output> Script<O> {
             Ok(path) => path,
             Err(bad) => return self.writer.error(bad, reference.as_ref()).map(|()| Attempt::Made),
         };
-        let with = match place {
-            Place::Target(target) => target,
-            Place::Conversation(conversation) => match self.client.target(conversation).await? {
-                Some(target) => target,
-                None => return Ok(Attempt::UnknownConversation),
-            },
-        };
+        let Some(with) = self.target_of(place).await? else { return Ok(Attempt::UnknownConversation) };
         if self.lookups.count() >= QUERIES_MAX {
             self.writer.error(QueryError::TooMany, reference.as_ref())?;
         } else {
             self.lookups.start(&self.client, message, Download { with, path, reference });
         }
         Ok(Attempt::Made)
+    }
+
+    /// Returns the target of a place, `None` if it is a conversation that the device does not know.
+    async fn target_of(&self, place: Place) -> Result<Option<iris_client::Target>> {
+        Ok(match place {
+            Place::Target(target) => Some(target),
+            Place::Conversation(conversation) => self.client.target(conversation).await?,
+        })
+    }
+
+    /// Starts an export. `rest` has the fields that say where it goes.
+    async fn export(
+        &mut self,
+        place: Option<Place>,
+        rest: Map<String, Value>,
+        reference: Option<Value>,
+    ) -> Result<Attempt> {
+        let with = match place {
+            Some(place) => match self.target_of(place).await? {
+                None => return Ok(Attempt::UnknownConversation),
+                known => known,
+            },
+            None => None,
+        };
+        match exports::new_export(with, rest) {
+            Err(bad) => self.writer.error(bad, reference.as_ref())?,
+            Ok(_) if self.export.is_some() => self.writer.error(ErrorCode::Busy, reference.as_ref())?,
+            Ok(export) => self.export = Some(Running { export: self.client.export(export), reference }),
+        }
+        Ok(Attempt::Made)
+    }
+
+    /// Writes the progress or the end of the export.
+    pub(super) fn export_changed(&mut self, state: Result<ExportState, ExportError>) -> Result<()> {
+        let reference = self.export.as_ref().and_then(|running| running.reference.clone());
+        if matches!(state, Ok(ExportState::Saved { .. }) | Err(_)) {
+            self.export = None;
+        }
+        match state.as_ref().map(exports::event) {
+            Ok(Some((name, fields))) => self.writer.own_event(name, fields, reference),
+            Ok(None) => Ok(()),
+            Err(error) => self.writer.error(exports::error_event(error), reference.as_ref()),
+        }
     }
 
     /// Starts a download whose message has been looked up.

@@ -4,6 +4,7 @@
 
 mod clocks;
 mod encrypted;
+mod exports;
 mod fetching;
 mod gallery;
 mod new_identities;

@@ -79,6 +79,7 @@ impl From<&TimelinePage> for items::TimelinePage {
             timer: page.timer,
             last_seq: page.last_seq.0,
             fetching: page.is_fetching,
+            checking: page.is_checking,
         }
     }
 }
@@ -125,6 +126,7 @@ impl items::Item {
             encrypted: item.is_encrypted,
             doubtful: item.is_doubtful,
             expires_at: item.expires_at.map(|at| at.0),
+            timed: item.is_timed,
         };
         let kind = match &item.kind {
             ItemKind::Message(message) => message_kind(message),

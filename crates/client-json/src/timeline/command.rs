@@ -75,6 +75,10 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let message = fields.message()?;
             Ok(Command::Download { place, message, rest: std::mem::take(&mut fields.0) })
         },
+        "export" => |fields| {
+            let place = fields.optional_place()?;
+            Ok(Command::Export { place, rest: std::mem::take(&mut fields.0) })
+        },
         "cancel" => |fields| Ok(Command::Cancel(fields.required("transfer")?)),
         "webhooks" => |fields| fields.hooks(HookCommand::List),
         "webhook_add" => |fields| fields.hook_name().and_then(|name| fields.hooks(HookCommand::Add(name))),

@@ -48,6 +48,10 @@ pub struct ItemHead {
     /// The time at which the item disappears.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<u64>,
+    /// It disappears by the timer of its chat, and not only by the organisation's retention.
+    #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(optional, type = "true"))]
+    pub timed: bool,
 }
 
 /// The type of an item, and the fields that only this type has.
@@ -262,6 +266,10 @@ pub struct TimelinePage {
     pub last_seq: u64,
     /// The device lacks a part of what was asked for, and fetches it. A notice follows.
     pub fetching: bool,
+    /// Marks of doubt may be missing, and the device checks the items again.
+    #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(optional, type = "true"))]
+    pub checking: bool,
 }
 
 /// The next results of a search, the newest first.

@@ -57,6 +57,11 @@ enum ReadByField {
         message: Pointer,
         path: String,
     },
+    Export {
+        path: String,
+        #[ts(optional)]
+        language: Option<String>,
+    },
     Cancel {
         transfer: u64,
     },
@@ -75,7 +80,7 @@ enum ReadByField {
 
 /// Those of [`ReadByField`] that also have the fields which name a conversation.
 const WITH_PLACE: &[&str] =
-    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "gallery", "download"];
+    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "gallery", "download", "export"];
 
 pub(super) fn declaration() -> String {
     let commands = String::from_iter(NAMES.map(|name| format!("{name}: unknown,")));

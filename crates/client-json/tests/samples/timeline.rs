@@ -82,6 +82,7 @@ pub(crate) fn changes_and_answers() -> Vec<ClientEvent> {
         let item = Item::new("k".to_owned(), user("bob"), AT, ItemKind::Removed);
         let mut page = TimelinePage::new(with.clone(), GROUP, vec![item.clone()]);
         page.anchor = Some(item.key.clone());
+        page.is_checking = true;
         let mut batch = SearchBatch::default();
         batch.hits.push(Hit::new(with.clone(), GROUP, item));
         let of_timeline = [

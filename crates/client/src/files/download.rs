@@ -1,7 +1,7 @@
 //! Downloads a file into the state directory, checks its hash, and only then saves it under a name that is free.
 
-use std::fs::{self, File};
-use std::io::{self, Write as _};
+use std::fs;
+use std::io::{self, Seek as _, Write as _};
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
@@ -23,28 +23,37 @@ struct Unchecked {
 
 /// Returns the saved file, which the caller has to keep. `destination` is its path, or its folder.
 pub(super) async fn download(
-    mut server: FileServer,
+    server: FileServer,
     file: FileInfo,
     destination: PathBuf,
     folder: Folder,
 ) -> Result<Scratch, TransferError> {
-    let opener = FileOpener::new(&file);
     let wanted = destination.clone();
-    let plain = blocking(move || begin(&wanted, &folder)).await?;
+    blocking(move || if wanted.is_file() { Err(TransferError::Exists(wanted)) } else { Ok(()) }).await?;
+    let name = clean_file_name(&file.name);
+    let checked = open(server, file, folder).await?;
+    blocking(move || save(checked, &destination, &name)).await
+}
+
+/// Returns the checked bytes of a file in the state directory, ready to be read from their beginning.
+pub(super) async fn open(
+    mut server: FileServer,
+    file: FileInfo,
+    folder: Folder,
+) -> Result<Scratch, TransferError> {
+    let opener = FileOpener::new(&file);
+    let plain = blocking(move || begin(&folder)).await?;
     let mut unchecked = Unchecked { opener, plain };
     for part in 0..file.parts() {
         let bytes = server.request(Method::GET, &format!("/files/{}/{part}", file.id), Bytes::new()).await?;
         unchecked = blocking(move || unchecked.add(&bytes)).await?;
         server.report(Report::Progress(part + 1)).await;
     }
-    blocking(move || unchecked.save(&destination, &clean_file_name(&file.name))).await
+    blocking(move || unchecked.check()).await
 }
 
-/// Returns the file for the unchecked bytes. Fails early if the destination is taken. Blocks.
-fn begin(destination: &Path, folder: &Folder) -> Result<Scratch, TransferError> {
-    if destination.is_file() {
-        return Err(TransferError::Exists(destination.to_owned()));
-    }
+/// Returns the file for the unchecked bytes. Blocks.
+fn begin(folder: &Folder) -> Result<Scratch, TransferError> {
     let create = || {
         // The id of the file would not do, because its sender chooses it.
         let name = FileId::from_bytes(*random().map_err(io::Error::other)?);
@@ -61,28 +70,33 @@ impl Unchecked {
         Ok(self)
     }
 
-    fn save(self, destination: &Path, name: &str) -> Result<Scratch, TransferError> {
-        let Self { opener, plain } = self;
+    fn check(self) -> Result<Scratch, TransferError> {
+        let Self { opener, mut plain } = self;
         opener.finish().map_err(|_| TransferError::Damaged)?;
-        let mut source = File::open(&plain.path).map_err(TransferError::unreadable(&plain.path))?;
-        let saved = create_free(destination, name)?;
-        // The name stays an empty file until the copy is whole, so that a crash leaves no cut file under it.
-        let beside = saved.path.with_file_name(plain.path.file_name().unwrap_or_default());
-        let mut copy = || -> io::Result<()> {
-            let mut partial = Scratch::create(beside.with_extension("part"))?;
-            io::copy(&mut source, &mut partial.file)?;
-            partial.file.sync_all()?;
-            fs::rename(&partial.path, &saved.path)?;
-            partial.keep();
-            Ok(())
-        };
-        copy().map_err(TransferError::unwritable(&saved.path))?;
-        Ok(saved)
+        plain.file.rewind().map_err(TransferError::unreadable(&plain.path))?;
+        Ok(plain)
     }
 }
 
+/// Copies a checked file to its destination. Blocks.
+fn save(mut checked: Scratch, destination: &Path, name: &str) -> Result<Scratch, TransferError> {
+    let saved = create_free(destination, name)?;
+    // The name stays an empty file until the copy is whole, so that a crash leaves no cut file under it.
+    let beside = saved.path.with_file_name(checked.path.file_name().unwrap_or_default());
+    let mut copy = || -> io::Result<()> {
+        let mut partial = Scratch::create(beside.with_extension("part"))?;
+        io::copy(&mut checked.file, &mut partial.file)?;
+        partial.file.sync_all()?;
+        fs::rename(&partial.path, &saved.path)?;
+        partial.keep();
+        Ok(())
+    };
+    copy().map_err(TransferError::unwritable(&saved.path))?;
+    Ok(saved)
+}
+
 /// Creates the file `destination`. If that is a folder, creates `name` in it, or else `name (2)` and so on.
-fn create_free(destination: &Path, name: &str) -> Result<Scratch, TransferError> {
+pub(crate) fn create_free(destination: &Path, name: &str) -> Result<Scratch, TransferError> {
     let candidates = if destination.is_dir() {
         (1..=SAVED_NAMES_MAX).map(|number| destination.join(numbered(name, number))).collect()
     } else {

@@ -75,11 +75,11 @@ impl TransferError {
         }
     }
 
-    pub(super) fn unreadable(path: &Path) -> impl Fn(io::Error) -> Self {
+    pub(crate) fn unreadable(path: &Path) -> impl Fn(io::Error) -> Self {
         move |error| Self::Unreadable { path: path.to_owned(), error }
     }
 
-    pub(super) fn unwritable(path: &Path) -> impl Fn(io::Error) -> Self {
+    pub(crate) fn unwritable(path: &Path) -> impl Fn(io::Error) -> Self {
         move |error| Self::Unwritable { path: path.to_owned(), error }
     }
 

@@ -19,8 +19,8 @@ pub(crate) struct Folder(PathBuf);
 /// A file that is deleted when this value is dropped, unless it was kept.
 #[derive(Debug)]
 pub(crate) struct Scratch {
-    pub(super) file: File,
-    pub(super) path: PathBuf,
+    pub(crate) file: File,
+    pub(crate) path: PathBuf,
     is_kept: bool,
 }
 
@@ -87,7 +87,15 @@ impl Scratch {
         Ok(Self { file: File::create_new(&path)?, path, is_kept: false })
     }
 
-    pub(super) fn keep(mut self) -> PathBuf {
+    /// Creates a file like [`Self::create`], which only its owner can read.
+    pub(crate) fn create_private(path: PathBuf) -> io::Result<Self> {
+        let mut options = File::options();
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        Ok(Self { file: options.write(true).create_new(true).open(&path)?, path, is_kept: false })
+    }
+
+    pub(crate) fn keep(mut self) -> PathBuf {
         self.is_kept = true;
         std::mem::take(&mut self.path)
     }
@@ -111,9 +119,9 @@ pub(super) fn delete(path: &Path) {
 /// Runs `work` on tokio's blocking thread pool.
 #[allow(
     clippy::disallowed_methods,
-    reason = "files and encryption block; at most three transfers run at a time"
+    reason = "files and encryption block; few transfers and exports run at a time"
 )]
-pub(super) async fn blocking<T: Send + 'static>(
+pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, TransferError> + Send + 'static,
 ) -> Result<T, TransferError> {
     tokio::task::spawn_blocking(work).await.unwrap_or(Err(TransferError::Panicked))

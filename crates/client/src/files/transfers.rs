@@ -1,6 +1,6 @@
 //! The driver's queue of uploads and downloads.
 //!
-//! One file is encrypted, one uploaded and one downloaded at a time, each by a task of its own. So memory is bounded, files
+//! One file is encrypted, one uploaded, one downloaded and one opened for an export at a time, each by a task of its own. So memory is bounded, files
 //! arrive in their order, and no message waits for a file.
 
 use std::collections::BTreeMap;
@@ -14,10 +14,10 @@ use iris_client_core::{
 };
 use iris_types::limits::{FILE_PART_BYTES, REFERENCE_BYTES_MAX, TRANSFERS_MAX};
 use iris_types::{FileId, Target, UserId};
-use tokio::sync::{Notify, mpsc};
+use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::{AbortHandle, Id, JoinSet};
 
-use super::download::download;
+use super::download::{download, open};
 use super::error::TransferError;
 use super::folder::{self, Folder, Scratch, blocking};
 use super::http::{FileServer, Report, TicketReply};
@@ -59,6 +59,9 @@ pub(crate) enum TransferEvent {
     Ended(Id, Result<Finished, TransferError>),
 }
 
+/// Channel for the checked bytes of a file that an export has opened.
+pub(crate) type Opened = oneshot::Receiver<Result<Scratch, TransferError>>;
+
 /// Result of a task.
 pub(crate) enum Finished {
     Sealed(Box<Sealed>),
@@ -80,6 +83,8 @@ enum Stage {
     /// The message waits for room in the outbox.
     Send(Upload),
     Download(FileInfo, PathBuf),
+    /// A download for an export. The application gets no news of it.
+    Open(FileInfo, oneshot::Sender<Result<Scratch, TransferError>>),
 }
 
 impl Transfers {
@@ -143,6 +148,13 @@ impl Transfers {
         Ok(self.add(transfer, Stage::Download(file, destination)))
     }
 
+    pub(crate) fn open(&mut self, with: Target, file: FileInfo) -> Result<Opened, QueryError> {
+        let transfer = running(self.next_number().ok_or(QueryError::TooMany)?, with, &file);
+        let (reply, opened) = oneshot::channel();
+        self.add(transfer, Stage::Open(file, reply));
+        Ok(opened)
+    }
+
     /// Ends a transfer. Returns `false` if it has ended before.
     pub(crate) fn cancel(&mut self, number: TransferNumber) -> bool {
         let exists = self.jobs.contains_key(&number);
@@ -199,6 +211,9 @@ impl Transfers {
     /// Moves the messages of finished uploads into the outbox, and starts the next tasks. The next transaction has both the
     /// core's new rows and the removal of the uploads.
     pub(crate) fn turn(&mut self, core: &mut ClientCore, now: Now) {
+        for number in self.numbers(|stage| matches!(stage, Stage::Open(_, reply) if reply.is_closed())) {
+            self.cancel(number);
+        }
         for number in self.numbers(|stage| matches!(stage, Stage::Send(_))) {
             if let Some(Stage::Send(upload)) = self.jobs.get(&number).map(|job| &job.stage) {
                 match message_of(upload).map(|message| core.send(message, now)) {
@@ -297,7 +312,9 @@ impl Transfers {
     fn add(&mut self, transfer: Transfer, stage: Stage) -> TransferNumber {
         let number = transfer.number;
         self.last_number = self.last_number.max(number.into());
-        self.news.push(transfer.clone());
+        if !matches!(stage, Stage::Open(..)) {
+            self.news.push(transfer.clone());
+        }
         self.jobs.insert(number, Job { transfer, stage, task: None });
         number
     }
@@ -324,6 +341,10 @@ impl Transfers {
                 let saved = download(server, file.clone(), destination.clone(), folder);
                 Some(self.tasks.spawn(async { saved.await.map(Finished::Saved) }))
             }
+            Stage::Open(file, _) => {
+                let opened = open(server, file.clone(), folder);
+                Some(self.tasks.spawn(async { opened.await.map(Finished::Saved) }))
+            }
             Stage::Store(_) | Stage::Send(_) => None,
         };
     }
@@ -335,7 +356,7 @@ impl Transfers {
                 let with = transfer.with.clone();
                 let asked = match stage {
                     Stage::Upload(Upload { file, .. }) => core.create_file(with, file.id, file.sealed_size()),
-                    Stage::Download(file, _) => core.open_file(with, file.id),
+                    Stage::Download(file, _) | Stage::Open(file, _) => core.open_file(with, file.id),
                     Stage::Seal(..) | Stage::Store(_) | Stage::Send(_) => return,
                 };
                 match asked {
@@ -346,6 +367,7 @@ impl Transfers {
                 }
                 return;
             }
+            _ if matches!(stage, Stage::Open(..)) => return,
             Report::Progress(parts) => {
                 transfer.done = transfer.size.min(u64::from(parts) * FILE_PART_BYTES as u64);
                 transfer.state = TransferState::Running;
@@ -369,13 +391,27 @@ impl Transfers {
                 job.stage = Stage::Store(upload);
             }
             (Finished::Uploaded, Stage::Upload(upload)) => job.stage = Stage::Send(upload.clone()),
+            (Finished::Saved(checked), Stage::Open(..)) => self.end_opening(number, Ok(checked)),
             (Finished::Saved(saved), _) => self.end(number, TransferState::Saved(saved.keep())),
             _ => self.fail(number, TransferError::Panicked),
         }
     }
 
     fn fail(&mut self, number: TransferNumber, error: TransferError) {
-        self.end(number, TransferState::Failed(Arc::new(error)));
+        match self.jobs.get(&number).map(|job| &job.stage) {
+            Some(Stage::Open(..)) => self.end_opening(number, Err(error)),
+            _ => self.end(number, TransferState::Failed(Arc::new(error))),
+        }
+    }
+
+    fn end_opening(&mut self, number: TransferNumber, result: Result<Scratch, TransferError>) {
+        if let Some(Job { stage: Stage::Open(_, reply), task, .. }) = self.jobs.remove(&number) {
+            if let Some(task) = task {
+                task.abort();
+            }
+            // The export may have been cancelled, which deletes the file.
+            drop(reply.send(result));
+        }
     }
 
     fn end(&mut self, number: TransferNumber, state: TransferState) {
@@ -391,6 +427,7 @@ impl Transfers {
         transfer.state = state;
         match stage {
             Stage::Seal(..) | Stage::Download(..) => self.news.push(transfer),
+            Stage::Open(..) => {}
             Stage::Store(upload) | Stage::Upload(upload) | Stage::Send(upload) => {
                 self.unstored.push(UploadChange::Remove(upload.file.id, transfer));
             }

@@ -5,6 +5,7 @@ mod acting;
 mod answers;
 mod blocks;
 mod encryption;
+mod exports;
 mod hooks;
 mod keys;
 mod losses;
@@ -62,6 +63,7 @@ pub(super) struct App {
     /// Items that may have changed since the search or an edit has copied them, by conversation and key.
     stale_copies: BTreeSet<(Target, String)>,
     pub(super) search: Option<Search>,
+    is_exporting: bool,
     /// Uploads and downloads that are under way.
     pub(super) transfers: BTreeMap<TransferNumber, Transfer>,
     /// Height of the area for messages, in lines.
@@ -159,6 +161,7 @@ impl App {
             stale_previews: BTreeSet::new(),
             stale_copies: BTreeSet::new(),
             search: None,
+            is_exporting: false,
             transfers: BTreeMap::new(),
             page: 0,
             panel: None,

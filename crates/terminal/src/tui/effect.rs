@@ -45,6 +45,12 @@ pub(super) enum Effect {
         to: Target,
     },
     Cancel(TransferNumber),
+    /// Export a conversation, or all of the user's data. The caller passes its news to [`super::app::App::export_changed`].
+    Export {
+        with: Option<Target>,
+        path: String,
+    },
+    CancelExport,
     Typing {
         target: Target,
         on: bool,

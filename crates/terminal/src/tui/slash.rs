@@ -12,7 +12,7 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 55] = [
+const COMMANDS: [(&str, &str); 56] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -30,6 +30,7 @@ const COMMANDS: [(&str, &str); 55] = [
     ("file", "PATH, or \"PATH\" CAPTION"),
     ("original", "PATH"),
     ("save", "[PATH]"),
+    ("export", "chat|all [PATH]"),
     ("cancel", ""),
     ("timer", "8h|7d|off"),
     ("receipts", ""),
@@ -125,6 +126,11 @@ pub(super) enum SlashCommand {
         caption: String,
         as_file: bool,
     },
+    /// Exports the open conversation, or all of the user's data. An empty path stands for the current folder.
+    Export {
+        is_all: bool,
+        path: String,
+    },
     Cancel,
     /// Sets the seconds after which new messages disappear.
     Timer(Option<u32>),
@@ -212,6 +218,12 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
             let (path, caption) = split_path(rest);
             Ok(SlashCommand::File { path, caption, as_file: name == "original" })
         }
+        "export" => match rest.split_once(char::is_whitespace).unwrap_or((rest, "")) {
+            (scope @ ("chat" | "all"), path) => {
+                Ok(SlashCommand::Export { is_all: scope == "all", path: split_path(path.trim()).0 })
+            }
+            _ => Err(usage(name)),
+        },
         "cancel" => Ok(SlashCommand::Cancel),
         "timer" if rest == "off" => Ok(SlashCommand::Timer(None)),
         "timer" => seconds(rest).map(|seconds| SlashCommand::Timer(Some(seconds))).ok_or_else(|| usage(name)),

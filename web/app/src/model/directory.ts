@@ -104,6 +104,14 @@ export async function listColleagues(count: number): Promise<string[]> {
   return users;
 }
 
+/** Returns the display names of users, as the server has them now. Without its answer they are those that the page knows. */
+export async function lookUpNames(users: string[]): Promise<Record<string, string>> {
+  for (let at = 0; me !== undefined && at < users.length; at += PROFILES_MAX) {
+    await post<Found>('users/profiles', { user: me, users: users.slice(at, at + PROFILES_MAX) }).then(learn, () => undefined);
+  }
+  return Object.fromEntries(users.map((user) => [user, names.get(user)?.peek() ?? learnedNames.peek().get(user) ?? user]));
+}
+
 async function ask(): Promise<void> {
   if (isAsking) return;
   isAsking = true;

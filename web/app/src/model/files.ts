@@ -47,10 +47,14 @@ export async function forwardFile(app: App, item: MessageItem, from: Chat, to: C
 /** Hands the file of a message to the browser's downloads. */
 export async function saveFile(app: App, chat: Chat, { file }: MessageItem): Promise<void> {
   const blob = file && (await download(app, chat, file).catch((error: unknown) => say(explain(error))));
-  if (!blob) return;
+  if (blob) saveBlob(blob, file.name);
+}
+
+/** Hands a blob to the browser's downloads. */
+export function saveBlob(blob: Blob, name: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);
-  link.download = file.name;
+  link.download = name;
   link.click();
   // Safari reads the address only after its question to the person.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);

@@ -14,6 +14,7 @@ import { BlockedPeople } from './blocks.js';
 import { Credentials } from './credentials.js';
 import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
+import { ExportButton } from './export.js';
 import { GalleryPanel } from './gallery.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
@@ -141,6 +142,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           <Icon name="key" /> {recoveryKeyLabel(app)}
         </button>
       )}
+      <ExportButton app={app} />
       <button
         type="button"
         class="row-button is-danger"
@@ -213,6 +215,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
           <button type="button" class="row-button" onClick={() => void markUnread(app, chat)}>
             <Icon name="unread" /> {t('panels-mark-unread')}
           </button>
+          {chat.standing.value !== 'invited' && <ExportButton key={chat.key} app={app} chat={chat} />}
         </section>
       )}
       {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}

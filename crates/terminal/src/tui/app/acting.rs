@@ -45,6 +45,8 @@ impl App {
                 None => self.show_error(t!("no-such-conversation", name = name)),
             },
             SlashCommand::Search(text) => self.begin_search(text),
+            SlashCommand::Export { is_all: true, path } => self.begin_export(None, path),
+            SlashCommand::Cancel if self.is_exporting => self.cancel_export(),
             SlashCommand::Cancel => self.cancel_transfer(),
             SlashCommand::Block { user: Some(user), on } => self.set_block(user, on),
             SlashCommand::Blocked => self.list_blocked(),
@@ -81,6 +83,7 @@ impl App {
         match (slash, &target) {
             (SlashCommand::Message(command), _) => self.act_on_message(command, selected),
             (SlashCommand::File { path, caption, as_file }, _) => self.send_file(path, caption, as_file),
+            (SlashCommand::Export { path, .. }, _) => self.begin_export(Some(target), path),
             (SlashCommand::Gallery, _) => self.list_files(target),
             (SlashCommand::Poll(text), _) => self.send_poll(&text),
             (SlashCommand::Timer(seconds), _) => _ = self.send_to_open(Draft::timer(seconds), None),

@@ -385,3 +385,29 @@ fn poll_is_made_shown_and_voted_in() {
     screen.line("/poll Lunch? | Soup");
     assert!(screen.shows("/poll Lunch? | Soup"), "the words are not lost");
 }
+
+#[test]
+fn gallery_lists_the_files_of_the_open_conversation() {
+    let mut screen = two_messages();
+    screen.line("/gallery");
+    assert_eq!(screen.done.last(), Some(&Effect::Gallery(user("bob").into())));
+    screen.app.searching(Some(QueryNumber(77)));
+    assert!(screen.shows("Pictures and files"), "{:#?}", screen.rows());
+}
+
+#[test]
+fn one_export_runs_at_a_time_and_a_full_disk_is_named() {
+    let mut screen = two_messages();
+    screen.line("/export chat ~/out");
+    let export = Effect::Export { with: Some(user("bob").into()), path: "~/out".to_owned() };
+    assert_eq!(screen.done.last(), Some(&export));
+    screen.line("/export all");
+    assert!(screen.shows("An export is running"));
+    screen.app.export_changed(&Err(iris_client::ExportError::NoRoom("/out".into())));
+    assert!(screen.shows("no room for the export at /out"), "{:#?}", screen.rows());
+    screen.line("/export all");
+    screen.line("/cancel");
+    assert!(
+        screen.done.ends_with(&[Effect::Export { with: None, path: String::new() }, Effect::CancelExport])
+    );
+}
