@@ -6,7 +6,7 @@
 
 use bytes::Bytes;
 use iris_e2ee::FileKey;
-use iris_types::limits::{FILE_BYTES_MAX, REACTIONS_MAX, THUMBNAIL_BYTES_MAX};
+use iris_types::limits::{FILE_BYTES_MAX, POLL_OPTIONS_MAX, REACTIONS_MAX, THUMBNAIL_BYTES_MAX};
 use iris_types::{Attributes, Body, BodyKind, FileId, MessageId, Seq, UserId};
 use minicbor::{Decoder, Encoder};
 
@@ -14,7 +14,7 @@ use super::file::FileInfo;
 use super::file_name::clean_file_name;
 use super::media_type::{clean_media_type, picture_type};
 use super::model::{Content, Reference, are_reactions};
-use super::poll::{POLL_OPTIONS_MAX, Poll};
+use super::poll::Poll;
 use crate::MessageNumber;
 
 const TYPE: u64 = 0;

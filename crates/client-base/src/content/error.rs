@@ -1,8 +1,9 @@
 //! The reasons why content is not sent.
 
-use iris_types::limits::{BODY_BYTES_MAX, EDITS_MAX, REACTION_BYTES_MAX, REACTIONS_MAX};
-
-use super::poll::{POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX};
+use iris_types::limits::{
+    BODY_BYTES_MAX, EDITS_MAX, POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX,
+    REACTION_BYTES_MAX, REACTIONS_MAX,
+};
 
 /// Reason why a reply, file, edit, reaction, deletion or timer is not sent. `Display` gives a sentence for the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

@@ -31,7 +31,7 @@ pub use file_name::clean_file_name;
 pub use media_type::{picture_type, safe_media_type};
 pub use model::{Content, Reference};
 pub use notice::{NoticeBlock, NoticeSection, ShownNotice};
-pub use poll::{POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX, Poll};
+pub use poll::Poll;
 pub use shown::{
     Details, has_ended, is_custom, is_hidden, is_no_key_after_loss, is_relation, marked_as_doubtful,
     no_key_after_loss, placeholder, show, show_as,

@@ -5,14 +5,9 @@
 
 use std::fmt;
 
-use super::error::ContentError;
+use iris_types::limits::{POLL_OPTION_CHARS_MAX, POLL_OPTIONS_MAX, POLL_QUESTION_CHARS_MAX};
 
-/// Number of options of a poll. Each needs a reaction of its own.
-pub const POLL_OPTIONS_MAX: usize = iris_types::limits::REACTIONS_MAX;
-/// Length of a poll's question, so that the question and its options fit a phone's screen.
-pub const POLL_QUESTION_CHARS_MAX: usize = 300;
-/// Length of one option.
-pub const POLL_OPTION_CHARS_MAX: usize = 100;
+use super::error::ContentError;
 
 /// The reaction that votes for each option.
 const VOTES: [&str; POLL_OPTIONS_MAX] = ["1️⃣", "2️⃣", "3️⃣", "4️⃣", "5️⃣", "6️⃣", "7️⃣", "8️⃣"];

@@ -12,6 +12,12 @@ pub const MENTION_OF_ALL_MEMBERS_MAX: usize = 32;
 pub const REACTIONS_MAX: usize = 8;
 /// Maximum length in bytes of one reaction. The longest emoji sequences fit.
 pub const REACTION_BYTES_MAX: usize = 64;
+/// Maximum number of options of a poll. Each needs a reaction of its own.
+pub const POLL_OPTIONS_MAX: usize = REACTIONS_MAX;
+/// Maximum length in characters of a poll's question, so that the question and its options fit a phone's screen.
+pub const POLL_QUESTION_CHARS_MAX: usize = 300;
+/// Maximum length in characters of one option of a poll, for the same reason.
+pub const POLL_OPTION_CHARS_MAX: usize = 100;
 /// Shortest timer for disappearing messages, in seconds (1 hour). Time counts from sending, so recipients who are
 /// offline would miss most messages with a shorter one.
 pub const TIMER_SECONDS_MIN: u32 = 3_600;
