@@ -110,7 +110,7 @@ impl Gateway {
             store: store.clone(),
             tokens,
             webhooks: handles,
-            slack_posts: Semaphore::new(GATEWAY_SLACK_POSTS_MAX),
+            slack_posts: Arc::new(Semaphore::new(GATEWAY_SLACK_POSTS_MAX)),
             has_tls: tls.is_some(),
         };
         tasks.spawn(listener::serve(socket, tls, api::router(service)));

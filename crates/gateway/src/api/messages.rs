@@ -192,10 +192,16 @@ async fn send_slack_post(
 
 /// Reads the text of a post in Slack's format. It is parsed on another thread, because 4 MiB would hold up all other requests.
 async fn slack_text(service: &Service, request: Request) -> Result<String, Problem> {
-    let _permit = service.slack_posts.acquire().await.map_err(|_| Problem::stopping())?;
+    let permit =
+        std::sync::Arc::clone(&service.slack_posts).acquire_owned().await.map_err(|_| Problem::stopping())?;
     let Body(body) = Body::<HOOK_BODY_BYTES_MAX>::from_request(request, &()).await?;
     #[allow(clippy::disallowed_methods, reason = "the permits bound these threads")]
-    let parsed = tokio::task::spawn_blocking(move || iris_http::slack::text(&body)).await;
+    let parsed = tokio::task::spawn_blocking(move || {
+        // The thread goes on if the request is dropped.
+        let _permit = permit;
+        iris_http::slack::text(&body)
+    })
+    .await;
     let text = parsed.map_err(|_| Problem::stopping())?;
     text.map_err(|error| Problem::bad_request(error.to_string()).naming(error.field()))
 }

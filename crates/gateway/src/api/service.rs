@@ -25,6 +25,6 @@ pub(crate) struct Service {
     pub(crate) tokens: Tokens,
     pub(crate) webhooks: Vec<WebhookHandle>,
     /// A permit for each post in Slack's format that may be read.
-    pub(crate) slack_posts: Semaphore,
+    pub(crate) slack_posts: std::sync::Arc<Semaphore>,
     pub(crate) has_tls: bool,
 }
