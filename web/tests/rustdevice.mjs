@@ -1,5 +1,6 @@
 // A device of the Rust SDK: `iris chat --json` as a child process.
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 import { EventQueue } from './eventqueue.mjs';
@@ -11,10 +12,10 @@ export class RustDevice {
   #exit;
   #events = new EventQueue();
 
-  static async start(server, user, name) {
+  static async start(server, user, name, ...more) {
     const device = new RustDevice();
     const state = join(server.directory, `state-${user}-${name}`);
-    const options = ['chat', '--json', '--as', user, '--device', name, '--dir', server.directory, '--state', state];
+    const options = ['chat', '--json', '--as', user, '--device', name, '--dir', server.directory, '--state', state, ...more];
     device.#child = spawn(BINARY, options, { stdio: ['pipe', 'pipe', 'ignore'] });
     device.#exit = new Promise((resolve) => device.#child.once('exit', resolve));
     createInterface({ input: device.#child.stdout }).on('line', (line) => {
@@ -35,6 +36,11 @@ export class RustDevice {
 
   describe() {
     return this.#events.describe();
+  }
+
+  /** Returns the most resident memory that it has had. */
+  peakMebibytes() {
+    return Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${this.#child.pid}/status`, 'utf8'))[1]) / 1_024;
   }
 
   /** Lets it finish what it has begun, and end. */

@@ -77,7 +77,7 @@ enum Task {
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
     Fuzz(fuzz::Arguments),
     /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, gateway, regions, document,
-    /// hot-recipient, soak, with, backlog, large-group, long-chat, sending, worst-texts.
+    /// hot-recipient, soak, with, backlog, large-group, long-chat, long-export, many-joins, sending, worst-texts.
     Bench(Passed),
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
     #[command(disable_help_flag = true)]

@@ -79,7 +79,8 @@ pub(crate) fn screenshots(root: &Path) -> Result<Outcome> {
 }
 
 /// The benchmarks of the web client. Each is a script of the same name in `web/tests/`.
-pub(crate) const BENCHMARKS: &[&str] = &["backlog", "large-group", "long-chat", "sending", "worst-texts"];
+pub(crate) const BENCHMARKS: &[&str] =
+    &["backlog", "large-group", "long-chat", "long-export", "many-joins", "sending", "worst-texts"];
 
 /// Runs one of [`BENCHMARKS`] with a release build.
 pub(crate) fn bench(root: &Path, name: &str, arguments: &[String]) -> Result<Outcome> {

@@ -20,6 +20,7 @@ use crate::messages::secrets::SecretsRequest;
 use crate::messages::{
     AdminRequest, AdminResponse, Job, JobProgress, NOT_A_REQUEST, SLOW_ALLOWANCE_MAX, WatchedJob,
 };
+use crate::open_groups;
 use crate::ownerless::{Groups, Members};
 use crate::secrets::Secrets;
 use crate::{organisation, socket};
@@ -156,6 +157,17 @@ pub fn retention_countdown(socket: &Path) -> Result<Option<String>> {
 /// Returns a page of the groups without an owner.
 pub fn ownerless(socket: &Path, after: Option<String>) -> Result<Groups> {
     read(socket, &AdminRequest::Organisation(OrganisationRequest::Ownerless { after }))
+}
+
+/// Returns a page of the open groups.
+pub fn open_groups(socket: &Path, after: Option<String>) -> Result<open_groups::Page> {
+    read(socket, &AdminRequest::Organisation(OrganisationRequest::OpenGroups { after }))
+}
+
+/// Has the colleagues in one page of the directory ask to join an open group.
+pub fn add_colleagues(socket: &Path, group: &str, after: Option<String>) -> Result<open_groups::Added> {
+    let request = OrganisationRequest::AddColleagues { group: group.to_owned(), after };
+    read(socket, &AdminRequest::Organisation(request))
 }
 
 /// Returns a page of the members of a group without an owner.

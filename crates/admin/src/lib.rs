@@ -2,7 +2,7 @@
 //! `iris admin`.
 //!
 //! Each operation is one function with all its steps, such as [`users::suspend`]. The others are in [`users`], [`bots`],
-//! [`files`], [`organisation`], [`ownerless`] and [`secrets`]. One that changes something takes the [`entrance::Entrance`] through which it
+//! [`files`], [`open_groups`], [`organisation`], [`ownerless`] and [`secrets`]. One that changes something takes the [`entrance::Entrance`] through which it
 //! was asked for. One that only reads takes any [`operator::Operator`].
 //!
 //! [`messages`] are what crosses the socket, and [`client`] sends them.
@@ -24,6 +24,7 @@ pub mod invitation;
 pub mod limits;
 pub mod management;
 pub mod messages;
+pub mod open_groups;
 pub mod operator;
 pub mod organisation;
 pub mod ownerless;

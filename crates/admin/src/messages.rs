@@ -117,6 +117,9 @@ pub enum AccountChange {
     SetRole {
         role: String,
     },
+    SetColleague {
+        is_colleague: bool,
+    },
     Rename {
         name: String,
     },

@@ -5,7 +5,10 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use iris_server_limits::{FILE_QUOTA_MIB_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN};
+use iris_server_limits::{
+    DEFAULT_GROUPS_MAX, FILE_QUOTA_MIB_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN,
+};
+use iris_types::ConversationId;
 use iris_types::limits::GROUP_MEMBERS_HARD_MAX;
 use iris_vnode::account::{AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -28,6 +31,8 @@ pub const RETENTION_RANGE: RangeInclusive<u32> = RETENTION_DAYS_MIN..=RETENTION_
 pub const ON: &str = "on";
 pub const OFF: &str = "off";
 
+/// Beginning of the key of each default group. Its id follows.
+pub(crate) const DEFAULT_GROUP: &str = "default_group.";
 /// Key of the server's addresses. Only the server itself changes it.
 const ADDRESSES: &str = "addresses";
 
@@ -184,6 +189,13 @@ impl Settings {
     /// Returns the value of any setting that is text.
     pub(crate) fn text(&self, key: &str) -> Option<&str> {
         self.texts.get(key).map(String::as_str)
+    }
+
+    /// Returns the groups that the server asks to join for each new colleague.
+    pub fn default_groups(&self) -> Vec<ConversationId> {
+        let ids =
+            self.texts.keys().filter_map(|key| ConversationId::parse(key.strip_prefix(DEFAULT_GROUP)?).ok());
+        ids.take(DEFAULT_GROUPS_MAX).collect()
     }
 
     pub fn addresses(&self) -> Addresses {

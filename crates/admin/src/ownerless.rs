@@ -52,6 +52,10 @@ pub enum GroupRefusal {
     HasOwner,
     #[error("the new owner has to be a member who can sign in")]
     NotMember,
+    #[error("the group is not open: one of its admins has to open it first")]
+    NotOpen,
+    #[error("there are at most {} default groups: end one first", iris_server_limits::DEFAULT_GROUPS_MAX)]
+    TooManyDefaults,
     #[error("{0}")]
     Other(#[from] AccountRefusal),
 }

@@ -9,19 +9,27 @@ use futures_util::future::join;
 use iris_server_limits::CELL_ANSWER_MS_MAX;
 use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, UserId};
-use iris_vnode::account::{AccountAnswer, AccountCall, DisplayName, Role, SecretHash, Summary};
+use iris_vnode::account::{
+    AccountAnswer, AccountCall, ColleagueCall, DisplayName, Role, SecretHash, Summary,
+};
+
+use iris_types::{ConversationId, ErrorCode, Refusal};
+use iris_vnode::account::AccountRefusal;
+use iris_vnode::picture::PictureCall;
 
 use crate::audit::Action;
 use crate::entrance::{Entrance, Failure};
 use crate::invitation;
 use crate::management::{self, end_management, wait_for_new_tokens};
+use crate::open_groups;
 use crate::operator::{Operator, UNAVAILABLE};
+use crate::ownerless::GroupRefusal;
 use crate::secrets::{self, Occasion, Secret};
 
 /// The person whom an invitation is for.
 pub enum Invitee {
     /// Somebody whose name has never had an account, a device or a message.
-    New { name: DisplayName, role: Role },
+    New { name: DisplayName, role: Role, is_colleague: bool },
     /// Anybody who cannot sign in yet. The link opens the messages that the name has, so vnodes accept this only from a command
     /// on the server. A value that is `None` stays as it is.
     Any { name: Option<DisplayName>, role: Option<Role> },
@@ -43,8 +51,9 @@ pub async fn invite<E: Entrance>(
     link: SecretHash,
     key: Option<Vec<u8>>,
 ) -> Result<bool, E::Error> {
+    let is_guest = matches!(invitee, Invitee::New { is_colleague: false, .. });
     let (role, call) = match invitee {
-        Invitee::New { name, role } => {
+        Invitee::New { name, role, .. } => {
             (Some(role), AccountCall::Create { name, role, link, maker: entrance.link_maker() })
         }
         Invitee::Any { name, role: Some(role) } => {
@@ -59,6 +68,12 @@ pub async fn invite<E: Entrance>(
     } else {
         audited_call(entrance, user, action, call).await?
     };
+    // This comes before the key, with which a colleague asks to join the default groups.
+    if is_guest {
+        set_colleague(entrance, user, false).await?;
+    } else {
+        open_groups::colleague(entrance, user, ColleagueCall::Welcome).await.map_err(Failure::Unfinished)?;
+    }
     if let Some(key) = key {
         invitation::set_key(entrance, user, link, key).await.map_err(Failure::Unfinished)?;
     }
@@ -106,6 +121,37 @@ pub async fn set_role<E: Entrance>(
     // The bot may have kept the user out of the directory.
     list(entrance, user).await?;
     Ok(before)
+}
+
+/// Decides if the user may join open groups. The user stays in those that they have joined.
+pub async fn set_colleague<E: Entrance>(
+    entrance: &E,
+    user: &UserId,
+    is_colleague: bool,
+) -> Result<(), E::Error> {
+    let action = if is_colleague { Action::new("colleague") } else { Action::new("guest").urgent() };
+    let call = AccountCall::Colleague(ColleagueCall::Set { is_colleague });
+    audited_call(entrance, user, action, call).await.map(drop)
+}
+
+/// Removes a user's picture. The user can set another one.
+pub async fn remove_picture<E: Entrance>(entrance: &E, user: &UserId) -> Result<(), E::Error> {
+    let call = AccountCall::Picture(PictureCall::Remove);
+    audited_call(entrance, user, Action::new("remove-picture"), call).await.map(drop)
+}
+
+/// Removes the picture of a group.
+pub async fn remove_group_picture<E: Entrance>(entrance: &E, group: ConversationId) -> Result<(), E::Error> {
+    let call = AccountCall::GroupPicture { group, call: PictureCall::Remove };
+    let change = async {
+        entrance.ask(&iris_types::everybody(), call).await.map(drop).map_err(|refusal| match refusal {
+            AccountRefusal::Other(Refusal { code: ErrorCode::NotMember, .. }) => {
+                Failure::Group(GroupRefusal::NoGroup).into()
+            }
+            refusal => Failure::Group(refusal.into()).into(),
+        })
+    };
+    entrance.audited(Action::new("remove-picture").detail(group), change).await
 }
 
 /// Refuses every sign-in and token of the user, and takes the user out of all groups.

@@ -18,6 +18,7 @@ use crate::error::Result;
 use crate::exports::{self, Running};
 use crate::files::Lookups;
 use crate::history::Histories;
+use crate::organisation::Calls;
 use crate::tally::Tally;
 use crate::writer::Writer;
 use crate::{Confirmation, Input, Output};
@@ -66,6 +67,7 @@ pub async fn run<O: Output>(
         list_query: None,
         lookups: Lookups::default(),
         export: None,
+        calls: Calls::default(),
         watched: BTreeSet::new(),
         storing: None,
     };
@@ -147,6 +149,7 @@ struct Script<O> {
     list_query: Option<QueryNumber>,
     lookups: Lookups,
     export: Option<Running>,
+    calls: Calls,
     /// Users whose presence the script watches. Each is paired with a group shared with this user, or with `None` if
     /// the two are contacts through their direct conversation.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
@@ -173,6 +176,10 @@ impl<O: Output> Script<O> {
                 }
                 Some(state) = exports::next(&mut self.export) => {
                     self.export_changed(state)?;
+                    continue;
+                }
+                Some((answer, reference)) = self.calls.next() => {
+                    self.call_ended(answer, reference)?;
                     continue;
                 }
                 input = inputs.recv() => input,
@@ -214,6 +221,7 @@ impl<O: Output> Script<O> {
             && !(self.held.is_empty()
                 && self.lookups.count() == 0
                 && self.export.is_none()
+                && self.calls.is_empty()
                 && self.writer.tally.transfers.is_empty())
         {
             self.writer.confirm_handled(events);
@@ -230,6 +238,7 @@ impl<O: Output> Script<O> {
                     deadline = Instant::now() + QUIT_TIME_LIMIT;
                     self.export_changed(state)?;
                 }
+                Some((answer, reference)) = self.calls.next() => self.call_ended(answer, reference)?,
                 () = sleep_until(deadline) => break,
             }
         }

@@ -15,6 +15,7 @@ mod files;
 mod history;
 mod input;
 mod interpreter;
+mod organisation;
 mod output;
 mod tally;
 mod writer;

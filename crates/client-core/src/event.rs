@@ -100,6 +100,8 @@ pub enum ClientEvent {
     Settings { query: QueryNumber, settings: Settings },
     /// Answer to a query or a change of the user's quiet hours. `at` is the server's time.
     QuietHours { query: QueryNumber, hours: Box<QuietHours>, at: Timestamp },
+    /// The pinned messages of a conversation, the one that was pinned last first.
+    Pins { query: QueryNumber, with: Target, items: Vec<iris_types::Pin> },
     /// Answer to a query for the presence of users, in the requested order.
     Presences { query: QueryNumber, items: Vec<Presence> },
     /// The presence of a watched user has changed. Under load, changes can be left out, but never the latest one.
@@ -188,6 +190,7 @@ impl ClientEvent {
             | Self::Receipts { query, .. }
             | Self::Settings { query, .. }
             | Self::QuietHours { query, .. }
+            | Self::Pins { query, .. }
             | Self::Presences { query, .. }
             | Self::FileTicket { query, .. }
             | Self::Hooks { query, .. }

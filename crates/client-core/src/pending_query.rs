@@ -64,6 +64,7 @@ enum QueryKind {
         after: Option<UserId>,
         limit: u64,
         items: Vec<RosterItem>,
+        only_askers: bool,
     },
     Receipts {
         target: Target,
@@ -243,7 +244,7 @@ impl PendingQueries {
     /// Returns the group of a roster query, and the user after whom its current page begins.
     pub(crate) fn roster_of(&self, number: QueryNumber) -> Option<(ConversationId, Option<UserId>)> {
         match &self.queries.get(&number)?.kind {
-            QueryKind::Roster { group, after, items, .. } => {
+            QueryKind::Roster { group, after, items, only_askers: false, .. } => {
                 Some((*group, items.last().map(|item| &item.user).or(after.as_ref()).cloned()))
             }
             _ => None,

@@ -42,6 +42,8 @@ pub enum Query {
     ChangeGroup { group: ConversationId, change: GroupChange },
     /// Requests the members of a group. Ends with [`crate::ClientEvent::Roster`].
     Roster(RosterQuery),
+    /// Requests the users who have asked to join a group. Ends with [`crate::ClientEvent::Roster`].
+    Askers(ConversationId),
     /// Requests the members who have received and read a message. Ends with [`crate::ClientEvent::Receipts`].
     Receipts { target: Target, seq: Seq },
     /// A query about end-to-end encryption.
@@ -150,6 +152,7 @@ const fn is_plain(answer: AnswerKind) -> bool {
         | AnswerKind::Group
         | AnswerKind::Settings
         | AnswerKind::QuietHours
+        | AnswerKind::Pins
         | AnswerKind::Presence => true,
         AnswerKind::None
         | AnswerKind::Keys(_)

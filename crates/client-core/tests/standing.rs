@@ -396,6 +396,7 @@ fn plain_request_gets_one_answer_and_others_are_refused() {
         AnswerKind::Group,
         AnswerKind::Settings,
         AnswerKind::QuietHours,
+        AnswerKind::Pins,
         AnswerKind::Presence,
     ];
     for request in Request::samples() {

@@ -109,6 +109,12 @@ impl EventCodec {
             ClientEvent::State { state, .. } => Event::Conversation(state.into()),
             ClientEvent::SettingsChanged { settings, at, .. } => settings_event(*settings, Some(*at)),
             ClientEvent::Settings { settings, .. } => settings_event(*settings, None),
+            ClientEvent::Pins { items, .. } => Event::Pins {
+                items: items
+                    .iter()
+                    .map(|pin| crate::event::PinFields { seq: pin.seq.0, id: pin.id.to_string() })
+                    .collect(),
+            },
             ClientEvent::QuietHours { hours, at, .. } => Event::QuietHours(crate::QuietHours::of(hours, *at)),
             ClientEvent::Gap { first, last } => Event::Gap { first: first.0, last: last.0 },
             ClientEvent::ServerRestored { .. } => Event::Restored {},

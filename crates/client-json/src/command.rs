@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/reference/chat-json.md` describes them.
-pub const NAMES: [&str; 66] = [
+pub const NAMES: [&str; 76] = [
     "send",
     "history",
     "conversations",
@@ -29,6 +29,12 @@ pub const NAMES: [&str; 66] = [
     "group_describe",
     "group_role",
     "group_policy",
+    "group_open",
+    "group_close",
+    "group_share_history",
+    "group_join",
+    "group_askers",
+    "open_groups",
     "roster",
     "block",
     "unblock",
@@ -63,6 +69,10 @@ pub const NAMES: [&str; 66] = [
     "react",
     "delete",
     "timer",
+    "pin",
+    "pins",
+    "picture",
+    "picture_set",
     "timeline",
     "search",
     "mentions",
@@ -120,6 +130,17 @@ pub enum Command {
     Export {
         place: Option<Place>,
         rest: Map<String, Value>,
+    },
+    /// Reads the pinned messages.
+    Pins(Place),
+    /// Lists the open groups (`iris chat --json` only).
+    OpenGroups,
+    /// Reads the picture of a user or a group (`iris chat --json` only).
+    Picture(Place),
+    /// Replaces the picture of a group, or the user's own, by a JPEG in base64 (`iris chat --json` only).
+    SetPicture {
+        group: Option<ConversationId>,
+        jpeg: Option<String>,
     },
     /// Ends the transfer with this number (`iris chat --json` only).
     Cancel(u64),

@@ -78,6 +78,10 @@ pub fn dispatch(
             let with = target_of(place, core)?;
             core.ask_timeline(TimelineQuery::Gallery { with, before, limit })?.into()
         }
+        Command::Pins(place) => {
+            let with = target_of(place, core)?;
+            core.ask(iris_types::request::Request::ReadPins(with))?.into()
+        }
         Command::Chats => core.ask_timeline(TimelineQuery::Chats)?.into(),
         Command::FetchHistory(place) => {
             let with = target_of(place, core)?;
@@ -108,6 +112,9 @@ pub fn dispatch(
         Command::SendFile { .. }
         | Command::Download { .. }
         | Command::Export { .. }
+        | Command::OpenGroups
+        | Command::Picture(_)
+        | Command::SetPicture { .. }
         | Command::Cancel(_)
         | Command::Hooks(_, HookCommand::Add(_))
         | Command::Handled(_)

@@ -265,6 +265,21 @@ pub enum Event {
         change: MessageChange,
         seconds: Option<u32>,
     },
+    /// A message was pinned, or unpinned. `pins` tells which ones are pinned now.
+    #[serde(skip_deserializing)]
+    Pin {
+        #[serde(flatten)]
+        change: MessageChange,
+        #[cfg_attr(test, ts(type = "MessageReference"))]
+        message: Pointer,
+        on: bool,
+    },
+    /// The pinned messages, the one that was pinned last first.
+    #[serde(skip_deserializing)]
+    Pins {
+        #[cfg_attr(test, ts(type = "{ seq: number, id: string }[]"))]
+        items: Vec<PinFields>,
+    },
     /// A webhook has posted to a group. No `message` announces it, and only the timeline keeps it.
     #[serde(skip_deserializing)]
     Notice(WebhookNotice),
@@ -283,4 +298,11 @@ pub enum Event {
         #[cfg_attr(test, ts(optional))]
         url: Option<String>,
     },
+}
+
+/// A pinned message.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct PinFields {
+    pub seq: u64,
+    pub id: String,
 }

@@ -77,6 +77,8 @@ names! {
     Reaction "reaction",
     Deleted "deleted",
     Timer "timer",
+    Pin "pin",
+    Pins "pins",
     Notice "notice",
     WebhookAdded "webhook_added",
     WebhookRemoved "webhook_removed",

@@ -295,6 +295,11 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
         "group_remove" => about_user(fields, GroupChange::Remove),
         "group_accept" => change(&read::<Group>(fields)?.group, GroupChange::Accept),
         "group_leave" => change(&read::<Group>(fields)?.group, GroupChange::Leave),
+        "group_open" => change(&read::<Group>(fields)?.group, GroupChange::SetOpen(true)),
+        "group_close" => change(&read::<Group>(fields)?.group, GroupChange::SetOpen(false)),
+        "group_share_history" => change(&read::<Group>(fields)?.group, GroupChange::ShareHistory),
+        "group_join" => change(&read::<Group>(fields)?.group, GroupChange::Join),
+        "group_askers" => Ok(ask(Query::Askers(id("group", &read::<Group>(fields)?.group)?))),
         "group_rename" => {
             let GroupRename { group, name } = read(fields)?;
             change(&group, GroupChange::Rename(title(&name)?))

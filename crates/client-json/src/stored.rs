@@ -299,7 +299,9 @@ fn change(fields: ChangeFields) -> Result<Change, BadCommand> {
             let role = fields.role.as_deref().and_then(Role::from_name);
             Change::Role(role.ok_or_else(|| bad("role", "unknown role"))?, about)
         }
-        "policy" => Change::Policy(policy(Names::Many(fields.policy.unwrap_or_default()))?),
+        "policy" => {
+            Change::Policy(policy(Names::Many(fields.policy.unwrap_or_default()))?.with_openness(fields.open))
+        }
         _ => return Err(bad("change", "unknown change")),
     })
 }

@@ -219,6 +219,13 @@ fn every_event_has_the_documented_fields() {
     events.extend(events_about_losses());
     events.extend(events_about_hooks());
     events.extend(codec().events(&quiet_hours()));
+    let pin =
+        iris_types::Pin::new(iris_types::Seq(7), iris_types::MessageId::from_parts(Timestamp(1), [2; 10]));
+    events.extend(codec().events(&ClientEvent::Pins {
+        query: QUERY,
+        with: iris_types::Target::Group(GROUP),
+        items: vec![pin],
+    }));
     events.extend(
         timeline::changes_and_answers().iter().flat_map(|event| codec().with_changes(true).events(event)),
     );

@@ -12,7 +12,7 @@ use iris_types::limits::{
 };
 use iris_types::{
     Change, ConversationId, ConversationState, ConversationTitle, HistoryEntry, MembershipStatus, Offset,
-    Seq, Target, Timestamp,
+    Policy, Seq, Target, Timestamp,
 };
 
 use super::chat::{Chat, Range};
@@ -357,13 +357,14 @@ impl Transaction<'_> {
             chat.title = title;
             chat.unread += u64::from(entry.from != *me && entry.seq > chat.read && !is_hidden(&entry.body));
         }
-        // A new member may be allowed to read history that was hidden before.
-        let has_joined = match Change::from_body(&entry.body) {
+        // Joining, or an admin who opens the history, may let the user read messages that were hidden before.
+        let may_read_more = match Change::from_body(&entry.body) {
+            Ok(Change::Policy(policy)) => policy.allows(Policy::OPEN_HISTORY),
             Ok(Change::Joined) => entry.from == *me,
             Ok(Change::Added(user)) => user == *me,
             _ => false,
         };
-        if has_joined && !is_imported {
+        if may_read_more && !is_imported {
             chat.ranges.retain(|known| known.first > range.last);
         }
         self.changes.sent.extend(number);

@@ -9,8 +9,19 @@ use iris_types::{FileId, Target};
 use serde::Deserialize;
 
 /// Names of the commands that only `iris chat --json` has, and that a web application cannot use. It gets the losses
-/// from [`crate::Machine::losses`], and the TypeScript SDK transfers files, exports, and draws the secrets of webhooks itself.
-const OF_LINES: [&str; 7] = ["losses", "webhook_add", "download", "export", "cancel", "handled", "quit"];
+/// from [`crate::Machine::losses`], and the TypeScript SDK transfers files and pictures, exports, lists open groups, and draws the secrets of webhooks itself.
+const OF_LINES: [&str; 10] = [
+    "losses",
+    "open_groups",
+    "picture",
+    "picture_set",
+    "webhook_add",
+    "download",
+    "export",
+    "cancel",
+    "handled",
+    "quit",
+];
 
 /// Commands that only the TypeScript SDK gives, for its own work.
 #[derive(Deserialize)]

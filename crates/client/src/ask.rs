@@ -133,6 +133,13 @@ impl Client {
         self.ask(Request::ChangeSettings(change)).await
     }
 
+    /// Reads the pinned messages of a conversation. Answered by [`Event::Pins`]. Show one only if the timeline has a message with
+    /// that `seq` and id.
+    pub async fn pins(&self, with: impl Into<Target>) -> Result<QueryNumber, ClientError> {
+        let request = iris_types::request::Request::ReadPins(with.into());
+        self.start_query(iris_client_core::Query::Request(request)).await
+    }
+
     /// Reads the user's quiet hours. Answered by [`Event::QuietHours`]. A change of them, on any device, is reported as
     /// [`Event::SettingsChanged`].
     pub async fn quiet_hours(&self) -> Result<QueryNumber, ClientError> {

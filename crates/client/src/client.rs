@@ -29,6 +29,7 @@ pub struct Client {
     mode: EncryptionMode,
     server_url: Arc<str>,
     pub(crate) identity: Arc<(iris_types::UserId, iris_types::DeviceId)>,
+    pub(crate) connector: Arc<Connector>,
 }
 
 /// Result of [`Client::close`].
@@ -189,9 +190,14 @@ impl ClientBuilder {
         let queue = Arc::new(EventQueue::default());
         let (commands, inbox) = mpsc::channel(CLIENT_CALLS_MAX);
         let readers = Readers::new(reports_changes);
-        let driver = Driver::new(core, connector, database, transfers, readers, Arc::clone(&queue), inbox);
+        let driver =
+            Driver::new(core, connector.clone(), database, transfers, readers, Arc::clone(&queue), inbox);
         start(driver);
-        Ok((Client { commands, mode, server_url, identity }, Events::new(queue), references))
+        Ok((
+            Client { commands, mode, server_url, identity, connector: Arc::new(connector) },
+            Events::new(queue),
+            references,
+        ))
     }
 }
 

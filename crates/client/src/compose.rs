@@ -59,6 +59,18 @@ impl Client {
         self.compose(to.into(), Draft::poll(question, options, is_multiple)?).await
     }
 
+    /// Pins a message for everybody, or with `false` unpins it. In a group, the user needs the right to change its title. A
+    /// conversation has at most 16 pins, and a further one takes the place of the oldest.
+    pub async fn pin_message(
+        &self,
+        to: impl Into<Target>,
+        message: Reference,
+        is_on: bool,
+    ) -> Result<MessageNumber, ComposeError> {
+        let body = iris_client_core::Draft::pin(message, is_on).map_err(crate::ContentError::from)?;
+        self.compose(to.into(), body).await
+    }
+
     /// Deletes a message for everybody, with its edits and its file. The user has to be its author, or an admin of the group.
     pub async fn delete(
         &self,

@@ -48,6 +48,12 @@ struct Server {
     name: ServerName<'static>,
 }
 
+impl std::fmt::Debug for Connector {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Connector(..)")
+    }
+}
+
 impl Connector {
     /// Checks the options, and reads the trusted certificates. Blocks.
     pub(crate) fn new(options: &Options) -> Result<Self, ConnectError> {

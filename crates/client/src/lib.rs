@@ -166,7 +166,9 @@ pub mod internal;
 mod key_file;
 mod losses;
 mod mirror;
+mod open_groups;
 mod options;
+mod pictures;
 mod previews;
 mod race;
 mod readers;
@@ -195,6 +197,7 @@ pub use iris_client_core::{
     TimelinePage, TimelineQuery, mentions, pieces,
 };
 pub use iris_client_export::{ExportCounts, ExportProgress};
+pub use iris_types::Pin;
 pub use iris_types::files::FileRefusal;
 pub use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret, PostFault, RefusedPost};
 pub use iris_types::structure::{BlockType, Span, Structure, Style};
@@ -203,6 +206,7 @@ pub use iris_types::{
     UserId,
 };
 pub use iris_types::{InvalidSchedule, QuietChange, QuietHours, QuietSchedule, QuietSpan, ZoneOffset};
+pub use open_groups::{OpenGroup, OpenGroups, Relation};
 pub use options::{Encryption, EncryptionMode, Options, Trust};
 pub use released::{
     Alarm, Audience, BodyKind, Change, ClientEvent, Contact, ContactTrust, ConversationEncryption,

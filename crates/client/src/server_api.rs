@@ -13,6 +13,7 @@ use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_M
 use serde_json::Value;
 use tokio::task::JoinSet;
 
+use crate::Client;
 use crate::connect::Servers;
 
 /// Reason why a request to the server API has failed.
@@ -29,6 +30,12 @@ impl ApiError {
         Self { code: String::new(), text: text.to_string() }
     }
 
+    /// Returns the stable name of the server's problem, such as `no_colleague`. `None` if the server has not answered with one.
+    #[must_use]
+    pub fn code(&self) -> Option<&str> {
+        Some(self.code.as_str()).filter(|code| !code.is_empty())
+    }
+
     /// Returns `true` if another attempt with the same key cannot succeed.
     pub(crate) fn is_about_credentials(&self) -> bool {
         matches!(self.code.as_str(), "unauthenticated" | "missing_scope" | "suspended" | "token_revoked")
@@ -43,9 +50,34 @@ pub(crate) async fn ask(
     bearer: &str,
     body: &str,
 ) -> Result<Value, ApiError> {
+    send(servers, method, &format!("/api/v2/{path}"), bearer, body).await
+}
+
+/// Does the same for a `path` behind `/api/v1/`, as the user of a client. `fields` is an object.
+pub(crate) async fn post(client: &Client, path: &str, mut fields: Value) -> Result<Value, ApiError> {
+    let token = client.connector.token().await.map_err(ApiError::other)?;
+    fields["user"] = client.identity.0.as_str().into();
+    let path = format!("/api/v1/{path}");
+    send(
+        &client.connector.servers,
+        Method::POST,
+        &path,
+        &String::from_utf8_lossy(&token),
+        &fields.to_string(),
+    )
+    .await
+}
+
+async fn send(
+    servers: &Servers,
+    method: Method,
+    path: &str,
+    bearer: &str,
+    body: &str,
+) -> Result<Value, ApiError> {
     let request = Request::builder()
         .method(method)
-        .uri(format!("/api/v2/{path}"))
+        .uri(path)
         .header(AUTHORIZATION, format!("Bearer {bearer}"))
         .header(CONTENT_TYPE, "application/json");
     let limit = Duration::from_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX);

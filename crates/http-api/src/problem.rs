@@ -98,6 +98,14 @@ pub(crate) enum Problem {
     PostTooLarge,
     #[error("This group has an owner, who decides about it.")]
     HasOwner,
+    #[error("This group is not open. One of its admins has to open it first.")]
+    NotOpen,
+    #[error("There are at most 16 default groups. End one first.")]
+    TooManyDefaults,
+    #[error("Only colleagues see the open groups. An administrator can make you one.")]
+    NoColleague,
+    #[error("Only those who may change the title of this group may change its picture.")]
+    NoRightInGroup,
     #[error("The new owner has to be a member of the group who is not suspended.")]
     NotMember,
     #[error("This user was erased. The name cannot be used again.")]
@@ -267,6 +275,10 @@ impl Problem {
             Self::NoPost(_) => (BAD_REQUEST, "bad_request"),
             Self::PostTooLarge => ((413, "Content Too Large"), "too_large"),
             Self::HasOwner => (CONFLICT, "has_owner"),
+            Self::NotOpen => (CONFLICT, "not_open"),
+            Self::TooManyDefaults => (CONFLICT, "too_many_defaults"),
+            Self::NoRightInGroup => (FORBIDDEN, "no_right_in_group"),
+            Self::NoColleague => (FORBIDDEN, "no_colleague"),
             Self::NotMember => (CONFLICT, "not_member"),
             Self::Erased => (CONFLICT, "erased"),
             Self::NotSuspended => (CONFLICT, "not_suspended"),

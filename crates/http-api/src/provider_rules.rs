@@ -28,6 +28,8 @@ pub struct ProviderRules {
     pub creation_domains: Vec<String>,
     /// The groups whose members get an account. An empty list sets no limit.
     pub creation_groups: Vec<String>,
+    /// The operator's word if the provider's users are colleagues. `None` goes by the limits of new accounts.
+    pub colleagues: Option<bool>,
     /// The group whose members become administrators.
     pub administrators: Option<String>,
     /// `true` if only owners sign in with a password or a passkey.
@@ -112,6 +114,13 @@ impl ProviderRules {
             }
         }
         Ok(())
+    }
+
+    /// Returns `true` if the provider's users may join open groups. Without a limit, anybody could otherwise read along.
+    #[must_use]
+    pub fn makes_colleagues(&self) -> bool {
+        let is_limited = !self.creation_domains.is_empty() || !self.creation_groups.is_empty();
+        self.colleagues.unwrap_or(!self.creates_accounts || is_limited)
     }
 
     #[must_use]

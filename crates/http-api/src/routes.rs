@@ -18,8 +18,8 @@ use crate::problem::Problem;
 use crate::request::Request;
 use crate::service::Service;
 use crate::{
-    account, admin, notifications, organisation, password_salt, recovery, response, sessions, sign_in,
-    sign_on, user_handle, users,
+    account, admin, notifications, open_groups, organisation, password_salt, pictures, recovery, response,
+    sessions, sign_in, sign_on, user_handle, users,
 };
 
 /// Beginning of all paths.
@@ -67,6 +67,11 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route("/users/list", post(users::list))
         .route("/users/search", post(users::search))
         .route("/users/profiles", post(users::profiles))
+        .route("/groups/open", post(open_groups::list))
+        .route("/groups/arrive", post(open_groups::arrive))
+        .route("/pictures/list", post(pictures::list))
+        .route("/pictures/read", post(pictures::read))
+        .route("/pictures/set", post(pictures::set))
         .merge(sign_ins)
         .nest(ADMIN_PREFIX, admin::router());
     Router::new().nest(API_PREFIX, api).fallback(async || Problem::NotFound).with_state(Arc::clone(service))

@@ -284,7 +284,7 @@ impl HttpConnection {
         if head.is_for_files() {
             self.begin_file_request(&head, host, site, wall, is_last)?;
         } else if head.is_for_api() {
-            if self.files.is_only_service && !head.is_for_api_v2() {
+            if self.files.is_only_service && !head.is_for_api_v2() && !head.is_for_all_devices() {
                 return Err(UpgradeError::OtherListener);
             }
             let origin =

@@ -259,11 +259,16 @@ impl RequestHead {
     pub(crate) fn body_bytes_max(&self) -> usize {
         if self.is_post_to_hook() {
             HOOK_BODY_BYTES_MAX
-        } else if self.is_for_api_v2() {
+        } else if self.is_for_api_v2() || self.path() == "/api/v1/pictures/set" {
             API_V2_BODY_BYTES_MAX
         } else {
             API_BODY_BYTES_MAX
         }
+    }
+
+    /// Returns `true` for the paths of version 1 that the SDKs use, and that the port of the frames therefore has, too.
+    pub(crate) fn is_for_all_devices(&self) -> bool {
+        ["/api/v1/groups/", "/api/v1/pictures/"].iter().any(|start| self.path().starts_with(start))
     }
 
     pub(crate) fn is_post_to_hook(&self) -> bool {

@@ -44,6 +44,7 @@ mod metrics;
 mod missing_data;
 mod operation;
 mod operator;
+mod organisation;
 mod pooler;
 mod presence;
 mod previous_release;

@@ -1,10 +1,10 @@
 //! The request ChangeGroup: a member changes a group. Answered with Sent, or with Done if the group is already as
 //! requested.
 
-use iris_types::{ChangeGroup, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Role};
+use iris_types::{ChangeGroup, ErrorCode, GroupChange, GroupDescription, GroupTitle, Policy, Role, Seq};
 
 use crate::payload::{Fields, Payload};
-use crate::wire::{DecodeError, Reader, message_id, put_long, put_name, user};
+use crate::wire::{DecodeError, Reader, message_id, put_long, put_name, put_u64, user};
 
 /// Fields of a ChangeGroup frame.
 ///
@@ -12,13 +12,15 @@ use crate::wire::{DecodeError, Reader, message_id, put_long, put_name, user};
 /// 0   4  request
 /// 4   16 id: a UUID version 7
 /// 20  16 group
-/// 36  1  change: 1 invite, 2 add, 3 remove, 4 accept, 5 leave, 6 rename, 7 describe, 8 role, 9 policy
+/// 36  1  change: 1 invite, 2 add, 3 remove, 4 accept, 5 leave, 6 rename, 7 describe, 8 role, 9 policy,
+///        10 open, 11 close, 12 share the history, 13 join, 14 let in
 /// 37     invite, add, remove: length of the name (1), user
-///        accept, leave: nothing
+///        accept, leave, 10 to 13: nothing
 ///        rename: length of the title (1), title
 ///        describe: length of the description (2), description
 ///        role: 1 member, 2 admin, 3 owner (1), length of the name (1), user
 ///        policy: bits (1)
+///        let in: seq of the request to join (8), length of the name (1), user
 ///        tagged fields
 /// ```
 impl Payload for ChangeGroup {
@@ -48,6 +50,7 @@ enum RawChange<'a> {
     Description(&'a [u8]),
     Role(u8, &'a [u8]),
     Policy(u8),
+    LetIn(Seq, &'a [u8]),
 }
 
 impl<'a> RawChange<'a> {
@@ -63,6 +66,11 @@ impl<'a> RawChange<'a> {
             7 => Self::Description(reader.long()?),
             8 => Self::Role(reader.u8()?, reader.name()?),
             9 => Self::Policy(reader.u8()?),
+            10 => Self::Plain(GroupChange::SetOpen(true)),
+            11 => Self::Plain(GroupChange::SetOpen(false)),
+            12 => Self::Plain(GroupChange::ShareHistory),
+            13 => Self::Plain(GroupChange::Join),
+            14 => Self::LetIn(reader.seq()?, reader.name()?),
             _ => return Ok(None),
         }))
     }
@@ -71,6 +79,7 @@ impl<'a> RawChange<'a> {
         Ok(match self {
             Self::User(change, name) => change(user(name)?),
             Self::Plain(change) => change,
+            Self::LetIn(asked, name) => GroupChange::LetIn { user: user(name)?, asked },
             Self::Title(bytes) => {
                 GroupChange::Rename(GroupTitle::from_bytes(bytes).map_err(|_| ErrorCode::InvalidGroup)?)
             }
@@ -80,9 +89,8 @@ impl<'a> RawChange<'a> {
             Self::Role(number, name) => {
                 GroupChange::SetRole(user(name)?, Role::from_number(number).ok_or(ErrorCode::BadFrame)?)
             }
-            Self::Policy(bits) => {
-                GroupChange::SetPolicy(Policy::from_bits(bits).ok_or(ErrorCode::InvalidGroup)?)
-            }
+            // A client sends back the bits that it does not know, and so that of an open group.
+            Self::Policy(bits) => GroupChange::SetPolicy(Policy::from_known_bits(bits)),
         })
     }
 }
@@ -111,5 +119,14 @@ fn put_change(out: &mut Vec<u8>, change: &GroupChange) {
             put_name(out, user.as_bytes());
         }
         GroupChange::SetPolicy(policy) => out.extend_from_slice(&[9, policy.bits()]),
+        GroupChange::SetOpen(true) => out.push(10),
+        GroupChange::SetOpen(false) => out.push(11),
+        GroupChange::ShareHistory => out.push(12),
+        GroupChange::Join => out.push(13),
+        GroupChange::LetIn { user, asked } => {
+            out.push(14);
+            put_u64(out, asked.0);
+            put_name(out, user.as_bytes());
+        }
     }
 }

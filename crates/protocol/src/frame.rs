@@ -17,6 +17,7 @@ use crate::entry::Entry;
 use crate::hello::{ClientHello, ServerHello};
 use crate::hooks::ListHooks;
 use crate::keys::user_keys::ReadSharedValues;
+use crate::list_askers::ListAskers;
 use crate::list_blocked::ListBlocked;
 use crate::load::Load;
 use crate::payload::Payload;
@@ -24,6 +25,7 @@ use crate::ping::{Ping, Pong};
 use crate::presence::ReadPresence;
 use crate::read_history::{HistoryBatch, HistoryEnd, HistoryItem};
 use crate::read_inbox::{Gap, PageEnd, SyncNeeded};
+use crate::read_pins::ReadPins;
 use crate::refusal::Refused;
 use crate::send_message::BatchedSend;
 use crate::server::ACKNOWLEDGE_REQUEST;
@@ -81,6 +83,8 @@ pub(crate) fn encode_request(id: RequestId, request: &Request, out: &mut Vec<u8>
         }
         Request::Acknowledge { up_to } => acknowledge::encode(*up_to, out),
         Request::ReadHistory(read) => put(opcode::READ_HISTORY, id, read, out),
+        Request::ListAskers(read) => put(opcode::LIST_ASKERS, id, &ListAskers(read.clone()), out),
+        Request::ReadPins(with) => put(opcode::READ_PINS, id, &ReadPins(with.clone()), out),
         Request::ListBlocked(list) => put(opcode::LIST_BLOCKED, id, &ListBlocked(*list), out),
         Request::ListConversations(list) => put(opcode::LIST_CONVERSATIONS, id, list, out),
         Request::ListDevices => put(opcode::LIST_DEVICES, id, &(), out),
@@ -126,6 +130,7 @@ pub(crate) fn encode_answer(id: RequestId, answer: &Answer, out: &mut Vec<u8>) {
         Answer::QuietHours(hours, at) => put(opcode::QUIET_HOURS, id, &(hours.clone(), *at), out),
         Answer::Presence(items) => put(opcode::PRESENCES, id, items, out),
         Answer::FileTicket(fields) => put(opcode::FILE_TICKET, id, fields, out),
+        Answer::Pins(pins) => put(opcode::PINS, id, pins, out),
         Answer::Hooks(fields) => put(opcode::HOOKS, id, fields, out),
         Answer::Keys(answer) => encode_key_answer(id, answer, out),
         Answer::Attached(_) | Answer::InboxPage(_) | Answer::HistoryPage(_) | Answer::Refused { .. } => {}
@@ -178,6 +183,8 @@ fn decode_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, Request), De
             send_message::decode(payload).map(|(id, send)| (id, Request::SendMessage(send)))
         }
         opcode::READ_HISTORY => read(payload, Request::ReadHistory),
+        opcode::LIST_ASKERS => read(payload, |ListAskers(page)| Request::ListAskers(page)),
+        opcode::READ_PINS => read(payload, |ReadPins(with)| Request::ReadPins(with)),
         opcode::LIST_BLOCKED => read(payload, |ListBlocked(list)| Request::ListBlocked(list)),
         opcode::LIST_CONVERSATIONS => read(payload, Request::ListConversations),
         opcode::LIST_DEVICES => read(payload, |()| Request::ListDevices),
@@ -287,6 +294,7 @@ fn decode_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, Answer), Deco
         opcode::QUIET_HOURS => read(payload, |(hours, at)| Answer::QuietHours(hours, at)),
         opcode::PRESENCES => read(payload, Answer::Presence),
         opcode::FILE_TICKET => read(payload, Answer::FileTicket),
+        opcode::PINS => read(payload, Answer::Pins),
         opcode::HOOKS => read(payload, Answer::Hooks),
         opcode => decode_key_answer(opcode, payload).map(|(id, answer)| (id, Answer::Keys(answer))),
     }

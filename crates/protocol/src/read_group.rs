@@ -31,7 +31,7 @@ impl Payload for ConversationId {
 /// 21     t  title
 /// 21+t   2  length of the description, d
 /// 23+t   d  description
-/// 23+t+d 1  policy, as bits
+/// 23+t+d 1  policy, as bits; 128: the group is open
 /// 24+t+d 8  creation, Unix milliseconds
 /// 32+t+d 4  members
 /// 36+t+d 4  invited
@@ -44,7 +44,7 @@ impl Payload for GroupSummary {
         out.extend_from_slice(&self.group.0);
         put_name(out, self.title.as_bytes());
         put_long(out, self.description.as_bytes());
-        out.push(self.policy.bits());
+        out.push(self.policy.to_byte());
         put_u64(out, self.created_at.0);
         put_u32(out, self.members);
         put_u32(out, self.invited);
@@ -57,7 +57,7 @@ impl Payload for GroupSummary {
             group: reader.conversation()?,
             title: reader.title()?,
             description: GroupDescription::from_bytes(reader.long()?).map_err(|_| DecodeError::Value)?,
-            policy: read_policy(reader)?,
+            policy: Policy::from_byte(reader.u8()?),
             created_at: reader.timestamp()?,
             members: reader.u32()?,
             invited: reader.u32()?,
@@ -65,11 +65,6 @@ impl Payload for GroupSummary {
             last_seq: reader.seq()?,
         }))
     }
-}
-
-/// Reads the policy of a group. Bits that only a newer server knows are ignored.
-fn read_policy(reader: &mut Reader<'_>) -> Result<Policy, DecodeError> {
-    Ok(Policy::from_known_bits(reader.u8()?))
 }
 
 /// Reads the role of a user in a group. Returns `None` for a user who is invited and has not joined.

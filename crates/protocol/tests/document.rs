@@ -153,8 +153,13 @@ fn documented_policies_and_changes_are_those_of_the_code() {
         ("leave", GroupChange::Leave),
         ("rename", GroupChange::Rename(title)),
         ("describe", GroupChange::Describe(description)),
-        ("role", GroupChange::SetRole(bob, Role::Admin)),
+        ("role", GroupChange::SetRole(bob.clone(), Role::Admin)),
         ("policy", GroupChange::SetPolicy(Policy::default())),
+        ("open", GroupChange::SetOpen(true)),
+        ("close", GroupChange::SetOpen(false)),
+        ("share history", GroupChange::ShareHistory),
+        ("join", GroupChange::Join),
+        ("let in", GroupChange::LetIn { user: bob, asked: iris_types::Seq(1) }),
     ];
     let known = asked.map(|(name, change)| {
         let change = ChangeGroup { id: message_id(1), group: ConversationId([7; 16]), change };

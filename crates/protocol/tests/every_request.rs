@@ -106,6 +106,7 @@ const fn documented_answer(kind: AnswerKind) -> &'static str {
         AnswerKind::Keys(KeyAnswerKind::PrekeyCount) => "PrekeyCount or",
         AnswerKind::Keys(KeyAnswerKind::SharedValues) => "SharedValues or",
         AnswerKind::FileTicket => "FileTicket or",
+        AnswerKind::Pins => "Pins",
         AnswerKind::Hooks => "Hooks or",
     }
 }

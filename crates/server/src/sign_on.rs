@@ -92,6 +92,7 @@ pub(crate) fn rules(section: &config::Provider, number: usize) -> ProviderRules 
         is_only_way: section.only,
         checks_leavers: section.leaver_check,
         session_days: section.session_days,
+        colleagues: section.colleagues,
         confirms_by_visit: section.confirm_by_visit,
     }
 }

@@ -330,7 +330,7 @@ command-discard = das stattdessen verwerfen
 command-mute = kein Ton für diesen Chat, außer bei Erwähnungen
 command-quiet = keine Benachrichtigung auf allen Geräten: täglich oder eine Weile
 command-mentions = ob Erwähnungen trotz Stummschaltung melden
-command-pin = oben anheften
+command-pin = oben anheften; oder die letzte Nachricht für alle anheften
 command-archive = archivieren
 command-archived = archivierte Chats zeigen oder verbergen
 command-block = diese Person blockieren; sie kann es bemerken
@@ -535,3 +535,36 @@ sdk-command-recovery = einen Wiederherstellungsschlüssel erzeugen oder ersetzen
 sdk-command-recover = dieses Gerät mit dem Wiederherstellungsschlüssel einlassen
 sdk-command-approval = nach dem Entfernen erneut um Bestätigung bitten
 sdk-command-reset = nur mit diesem Gerät neu anfangen
+
+## Open groups and pins
+
+asked-to-join = Du wirst eingelassen, sobald ein Mitglied online ist.
+list-asking = wartet auf Einlass
+open-group = offene Gruppe
+open-groups = Offene Gruppen
+open-group-item = {$title}  ({$members}{ $relation ->
+    [member] , du bist dabei
+    [asking] , du wartest auf Einlass
+    [removed] , nur ein Admin kann dich zurückholen
+   *[outside] {""}
+  })
+no-open-groups = Noch ist keine Gruppe offen.
+how-to-join = Mit /join TITLE trittst du bei.
+open-groups-incomplete = Ein Teil des Servers hat nicht geantwortet, deshalb können Gruppen fehlen.
+no-such-open-group = Keine offene Gruppe heißt {$name}. /browse zeigt alle.
+confirm-opening = Dann können alle in der Organisation alles lesen, auch frühere Nachrichten. Das kann auch, wer Konten anlegen kann. Tippe /access open yes.
+opening-announcement = Ich habe diese Gruppe geöffnet. Alle in der Organisation können beitreten und alle Nachrichten lesen.
+change-asked = {part-by} um Einlass gebeten
+change-opened = {part-by} die Einstellungen geändert: Die Gruppe ist für alle offen
+pins-title = Angeheftete Nachrichten
+no-pins = Hier ist keine Nachricht angeheftet.
+pins-fetching = Ältere angeheftete Nachrichten werden geladen. Versuche /pins gleich noch einmal.
+message-pinned = { $on ->
+    [true] Wird für alle angeheftet. /pins zeigt die Liste.
+   *[false] Wird gelöst.
+  }
+command-pins = die angehefteten Nachrichten dieses Gesprächs
+command-browse = die Gruppen, denen alle beitreten dürfen
+command-join = einer offenen Gruppe beitreten
+command-access = die Gruppe samt Verlauf für alle öffnen, oder sie schließen
+command-share = ältere Nachrichten allen Mitgliedern zeigen, jetzigen und neuen

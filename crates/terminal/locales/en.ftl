@@ -321,7 +321,7 @@ command-discard = forget that instead
 command-mute = no bell for this conversation, except for mentions
 command-quiet = no notification on any device: each day, or for a while
 command-mentions = whether mentions get through the mute
-command-pin = keep it on top
+command-pin = keep it on top; or pin the last message for everybody
 command-archive = put it away
 command-archived = show what is put away, or hide it again
 command-block = take no more messages or invitations of this person, who can notice that
@@ -438,3 +438,36 @@ look-first = Look at it first: /safety USER
 open-group-first = Open the group first. Only the full-screen mode has groups.
 choose-first = Choose a conversation first: /to USER
 which-member = With which member? /safety USER
+
+## Open groups and pins
+
+asked-to-join = You are let in as soon as a member is online.
+list-asking = waiting to be let in
+open-group = open group
+open-groups = Open groups
+open-group-item = {$title}  ({$members}{ $relation ->
+    [member] , you are in it
+    [asking] , you wait to be let in
+    [removed] , only an admin can bring you back
+   *[outside] {""}
+  })
+no-open-groups = No group is open yet.
+how-to-join = /join TITLE takes you in.
+open-groups-incomplete = A part of the server has not answered, so groups may be missing.
+no-such-open-group = No open group is called {$name}. /browse lists them.
+confirm-opening = Every colleague, and whoever can make accounts, could then read all of it, also the past. Type /access open yes.
+opening-announcement = I have opened this group. Every colleague can join it and read all its messages.
+change-asked = {part-by} asked to join
+change-opened = {part-by} changed what the group allows: it is open to all colleagues
+pins-title = Pinned messages
+no-pins = No message is pinned here.
+pins-fetching = Older pinned messages are being fetched. Try /pins again in a moment.
+message-pinned = { $on ->
+    [true] Pinning it for everybody. /pins lists the pins.
+   *[false] Unpinning it.
+  }
+command-pins = the pinned messages of this conversation
+command-browse = the groups that every colleague may join
+command-join = join an open group
+command-access = open the group and its history to all colleagues, or close it
+command-share = show older messages to all members, present and new

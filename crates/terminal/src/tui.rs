@@ -315,6 +315,21 @@ impl Screen {
                 Effect::Gallery(with) => {
                     self.search(TimelineQuery::Gallery { with, before: None, limit: SCREEN_HITS_MAX }).await?
                 }
+                Effect::Pins(with, pins) => {
+                    let mut pages = Vec::new();
+                    for pin in pins {
+                        let page = self
+                            .client
+                            .timeline(with.clone(), iris_client::Anchor::AroundSeq(pin.seq), 1)
+                            .await;
+                        pages.extend(self.taken(page)?.map(|page| (pin, page)));
+                    }
+                    self.app.pins_found(pages);
+                }
+                Effect::OpenGroups(title) => {
+                    let found = self.client.open_groups().await;
+                    self.app.open_groups_found(title.as_deref(), found.map_err(|error| error.to_string()));
+                }
                 Effect::EndSearch(query) => self.client.end_search(query).await?,
                 Effect::SendFile { to, path, caption, reply_to, as_file } => {
                     let mut file = NewFile::new(to, files::expand(&path));

@@ -42,6 +42,7 @@ pub enum Answer {
     FileTicket(Result<FileTicket, FileRefusal>),
     /// The webhooks of a group after the request, oldest first.
     Hooks(Result<Vec<Hook>, HookRefusal>),
+    Pins(crate::Pins),
     /// The request or login was refused. `server_time` is the server's current time, with which a client can correct a
     /// wrong clock.
     Refused {
@@ -74,6 +75,7 @@ pub enum AnswerKind {
     Keys(KeyAnswerKind),
     FileTicket,
     Hooks,
+    Pins,
 }
 
 impl AnswerKind {
@@ -98,6 +100,7 @@ impl AnswerKind {
             Self::Keys(kind) => matches!(answer, Answer::Keys(keys) if keys.kind() as u8 == kind as u8),
             Self::FileTicket => matches!(answer, Answer::FileTicket(_)),
             Self::Hooks => matches!(answer, Answer::Hooks(_)),
+            Self::Pins => matches!(answer, Answer::Pins(_)),
         }
     }
 }

@@ -14,13 +14,14 @@
 //! 23  take_back: a signed statement (112)
 //! 24  structure: the spans of a notice, see `structure.rs`
 //! 25  mentions_all: empty
+//! 26  pin: seq (8), id (16), and 1 to pin or 0 to unpin (1)
 //! ```
 
 use std::fmt;
 
 use crate::limits::{MENTIONS_MAX, REMOVES_MAX, TIMER_SECONDS_MAX, TIMER_SECONDS_MIN};
 use crate::structure::Structure;
-use crate::{ConversationId, MessageId, Seq, TakeBack, Timestamp, UserId};
+use crate::{ConversationId, MessageId, Pin, PinChange, Seq, TakeBack, Timestamp, UserId};
 
 const TAG_QUIET: u8 = 16;
 const TAG_REMOVES: u8 = 17;
@@ -32,6 +33,7 @@ const TAG_CURRENT_TIMER: u8 = 22;
 const TAG_TAKE_BACK: u8 = 23;
 const TAG_STRUCTURE: u8 = 24;
 const TAG_MENTIONS_ALL: u8 = 25;
+const TAG_PIN: u8 = 26;
 
 /// The name behind `@` that means all members of a group, unless one of them has it.
 pub const MENTION_OF_ALL: &str = "all";
@@ -63,6 +65,8 @@ pub struct Attributes {
     /// `true` if the message notifies all members as a mention does. Only the server sets it, if `mentions` has the name `all`
     /// and the sender may do that.
     pub mentions_all: bool,
+    /// Message that the server pins or unpins. Whoever may change the title of a group may set it, and both users of a direct conversation.
+    pub pin: Option<PinChange>,
 }
 
 /// A message that another one removes.
@@ -106,6 +110,7 @@ impl Attributes {
             take_back: None,
             structure: None,
             mentions_all: false,
+            pin: None,
         }
     }
 
@@ -172,6 +177,13 @@ impl Attributes {
         if self.mentions_all {
             put_field(&mut out, TAG_MENTIONS_ALL, &[]);
         }
+        if let Some(PinChange { pin, is_on }) = self.pin {
+            put_field(
+                &mut out,
+                TAG_PIN,
+                &[&pin.seq.0.to_be_bytes()[..], &pin.id.to_bytes(), &[u8::from(is_on)]].concat(),
+            );
+        }
         out
     }
 
@@ -209,6 +221,7 @@ impl Attributes {
             TAG_TAKE_BACK => {
                 self.take_back = Some(Box::new(TakeBack::decode(field).ok_or(InvalidAttributes)?))
             }
+            TAG_PIN => self.pin = Some(read_pin(field)?),
             TAG_STRUCTURE => self.structure = Some(Structure::from_bytes(field)),
             _ => {}
         }
@@ -224,6 +237,12 @@ fn put_field(out: &mut Vec<u8>, tag: u8, field: &[u8]) {
 
 fn array<const N: usize>(field: &[u8]) -> Result<[u8; N], InvalidAttributes> {
     field.try_into().map_err(|_| InvalidAttributes)
+}
+
+fn read_pin(field: &[u8]) -> Result<PinChange, InvalidAttributes> {
+    let Some((is_on @ 0..=1, message)) = field.split_last() else { return Err(InvalidAttributes) };
+    let RemovedMessage { seq, id } = read_removed(message)?;
+    Ok(PinChange::new(Pin::new(seq, id), *is_on == 1))
 }
 
 fn read_removed(bytes: &[u8]) -> Result<RemovedMessage, InvalidAttributes> {
@@ -329,6 +348,7 @@ mod tests {
             take_back: Some(Box::new(TakeBack::new(removed().id, [2; 32], [3; 64]))),
             structure: Some(Structure::from_bytes(&[5; 12])),
             mentions_all: true,
+            pin: Some(PinChange::new(Pin::new(Seq(3), MessageId::from_parts(Timestamp(5), [1; 10])), true)),
         };
         let bytes = all.encode();
         assert_eq!(Attributes::decode(&bytes), Ok(all));

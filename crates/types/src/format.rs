@@ -63,6 +63,12 @@ impl Format {
     pub const LATER_FLAGS: Self = Self(3);
     /// Users have quiet hours.
     pub const QUIET_HOURS: Self = Self(3);
+    /// Groups can be open, and accounts tell who is a colleague.
+    pub const OPEN_GROUPS: Self = Self(3);
+    /// Conversations have pinned messages.
+    pub const PINS: Self = Self(3);
+    /// Users and groups have pictures.
+    pub const PICTURES: Self = Self(3);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.

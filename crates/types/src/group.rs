@@ -46,6 +46,9 @@ impl Role {
     }
 }
 
+/// Reserved name that stands for all colleagues in the admissions of an open group. No user gets it.
+pub const EVERYBODY: &str = "iris.everybody";
+
 /// Settings of a group, as bits. Without any bit: only admins invite users, all members write, and new members see only
 /// messages from after they joined.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -67,6 +70,9 @@ impl Policy {
     /// Messages and reads of the group are linearizable: the server answers only after it has proved that it still owns
     /// the group.
     pub const CRITICAL: Self = Self(64);
+    /// The bit of an open group. It is no setting, because a release that does not know it would clear it with each change
+    /// of the policy. Only [`GroupChange::SetOpen`] sets it.
+    const OPEN: u8 = 128;
     /// Each setting with its name in JSON and in messages to users.
     pub const NAMES: [(Self, &'static str); 7] = [
         (Self::ADMINS_ADD, "admins_add"),
@@ -84,14 +90,41 @@ impl Policy {
         if Self::from_known_bits(bits).0 == bits { Some(Self(bits)) } else { None }
     }
 
-    /// Returns the policy with these bits, without those that only a later version knows.
+    /// Returns the policy with these bits, without those that are no setting.
     #[must_use]
     pub const fn from_known_bits(bits: u8) -> Self {
-        Self(bits & 127)
+        Self(bits & !Self::OPEN)
     }
 
+    /// Returns the bits of the settings.
     #[must_use]
     pub const fn bits(self) -> u8 {
+        self.0 & !Self::OPEN
+    }
+
+    /// Returns `true` if every colleague may join the group, and read all of it.
+    #[must_use]
+    pub const fn is_open(self) -> bool {
+        self.0 & Self::OPEN != 0
+    }
+
+    /// Returns these settings as those of an open or a closed group. An open group always has open history.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_openness(self, is_open: bool) -> Self {
+        Self(if is_open { self.0 | Self::OPEN | Self::OPEN_HISTORY.0 } else { self.bits() })
+    }
+
+    /// Reads the byte in which the server states a policy, and if its group is open.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn from_byte(byte: u8) -> Self {
+        Self(byte)
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn to_byte(self) -> u8 {
         self.0
     }
 
@@ -123,7 +156,28 @@ pub enum GroupChange {
     Describe(GroupDescription),
     /// Gives a member a role. If the role is owner, the previous owner becomes an admin.
     SetRole(UserId, Role),
+    /// Replaces the settings. An open group stays open, unless they lack open history.
     SetPolicy(Policy),
+    /// Opens the group and its whole history to all colleagues, or closes it.
+    SetOpen(bool),
+    /// Opens the history, also to the present members.
+    ShareHistory,
+    /// Asks to join an open group. The user then counts as invited until a member's device adds them.
+    Join,
+    /// Adds a user who has asked to join by the message `asked`. It does nothing if that request has ended, so that a device which
+    /// is late brings nobody back.
+    LetIn {
+        user: UserId,
+        asked: Seq,
+    },
+}
+
+impl GroupChange {
+    /// Returns `true` if servers know this change only from [`crate::Format::OPEN_GROUPS`] on.
+    #[must_use]
+    pub const fn is_of_open_groups(&self) -> bool {
+        matches!(self, Self::SetOpen(_) | Self::ShareHistory | Self::Join | Self::LetIn { .. })
+    }
 }
 
 /// A change of a group. The server writes it as a message of the conversation, with the user who made it as the author.
@@ -137,6 +191,7 @@ pub enum GroupChange {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     Created(GroupTitle),
+    /// A user is invited. One who is also the author of this change has asked to join.
     Invited(UserId),
     Added(UserId),
     /// The author of this change has accepted an invitation, and is now a member.
@@ -149,6 +204,18 @@ pub enum Change {
     Described(GroupDescription),
     Role(Role, UserId),
     Policy(Policy),
+}
+
+/// Returns [`EVERYBODY`] as a name.
+#[must_use]
+pub fn everybody() -> UserId {
+    UserId::new(EVERYBODY).unwrap_or_else(|error| unreachable!("a constant breaks a rule: {error}"))
+}
+
+/// Returns `true` for the names that stand for no user, and that no new user gets.
+#[must_use]
+pub fn is_reserved(user: &UserId) -> bool {
+    [EVERYBODY, crate::hook::NOTICE_AUTHOR].contains(&user.as_str())
 }
 
 /// Error for a message body that is not a group change known to this version of Iris.
@@ -193,14 +260,14 @@ impl Change {
         bytes.put_u8(kind);
         match self {
             Self::Role(role, _) => bytes.put_u8(role.number()),
-            Self::Policy(policy) => bytes.put_u8(policy.bits()),
+            Self::Policy(policy) => bytes.put_u8(policy.to_byte()),
             _ => {}
         }
         bytes.put_slice(rest);
         Body::of_change(Bytes::from(bytes))
     }
 
-    /// Reads a change from the body of a message. Unknown bits of a policy are ignored.
+    /// Reads a change from the body of a message.
     ///
     /// # Errors
     /// [`InvalidChange`] for other kinds of bodies, and for changes of later versions.
@@ -222,7 +289,7 @@ impl Change {
             (7, rest) => Self::Renamed(title(rest)?),
             (8, rest) => Self::Described(GroupDescription::from_bytes(rest).map_err(|_| InvalidChange)?),
             (9, [role, rest @ ..]) => Self::Role(Role::from_number(*role).ok_or(InvalidChange)?, user(rest)?),
-            (10, [bits]) => Self::Policy(Policy::from_known_bits(*bits)),
+            (10, [bits]) => Self::Policy(Policy::from_byte(*bits)),
             _ => return Err(InvalidChange),
         })
     }
@@ -318,9 +385,11 @@ mod tests {
     }
 
     #[test]
-    fn unknown_bit_in_a_change_of_the_policy_is_ignored() {
+    fn change_of_the_policy_tells_that_the_group_is_open_but_its_settings_do_not() {
+        let open = Policy::default().with_openness(true);
         let body = Body::of_change(Bytes::from_static(&[10, 128 | 32]));
-        assert_eq!(Change::from_body(&body), Ok(Change::Policy(Policy::OPEN_HISTORY)));
+        assert_eq!(Change::from_body(&body), Ok(Change::Policy(open)));
+        assert_eq!(Policy::from_bits(open.bits()), Some(Policy::OPEN_HISTORY));
     }
 
     #[test]

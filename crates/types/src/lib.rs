@@ -31,6 +31,7 @@ pub mod limits;
 pub mod load;
 pub mod message;
 pub mod pasted;
+mod pin;
 pub mod placement;
 pub mod planted;
 pub mod presence;
@@ -54,14 +55,15 @@ pub use error::{ErrorCode, Refusal};
 pub use flags::Flags;
 pub use format::Format;
 pub use group::{
-    Change, ChangeGroup, CreateGroup, GroupChange, GroupSummary, InvalidChange, Policy, Role, RosterItem,
-    RosterPage,
+    Change, ChangeGroup, CreateGroup, EVERYBODY, GroupChange, GroupSummary, InvalidChange, Policy, Role,
+    RosterItem, RosterPage, everybody, is_reserved,
 };
 pub use inbox::{
     ConversationState, ConversationSummary, Cursor, Fingerprint, HistoryEntry, InboxEntry, InboxItem,
     InboxMessage, MembershipStatus, Preview, QueuedOutcome, QueuedResult,
 };
 pub use message::{Body, BodyKind, MessageId, Shown};
+pub use pin::{Pin, PinChange, Pins};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};
 pub use quiet_hours::{InvalidSchedule, QuietChange, QuietHours, QuietSchedule, QuietSpan, ZoneOffset};
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};

@@ -234,6 +234,14 @@ pub enum Bug {
     TakeBackNotTried,
     /// Planted bug: the server does not say which messages had not reached a member who has started over.
     UndeliveredForgotten,
+    /// Planted bug: a device lets in whoever asks, although a new identity has opened the group.
+    OpenedByNewIdentity,
+    /// Planted bug: the server lets a user ask to join who is no colleague.
+    StrangerJoins,
+    /// Planted bug: a user who joins an open group gets no boxes with its history.
+    JoinerNotBoxed,
+    /// Planted bug: a message stays pinned after its deletion.
+    PinOutlivesMessage,
     /// Planted bug: a vnode that delivers a deletion does not record it, and so keeps its copies of the removed bodies.
     DeliveredRemovalIgnored,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from

@@ -107,6 +107,10 @@ pub enum Request {
         group: ConversationId,
     },
     ReadRoster(ReadRoster),
+    /// Requests those invited users of a group who have asked to join.
+    ListAskers(ReadRoster),
+    /// Requests the pinned messages of a conversation.
+    ReadPins(Target),
     MarkRead(MarkRead),
     ReadReceipts(ReadReceipts),
     SetFlags(SetFlags),
@@ -157,6 +161,8 @@ impl Request {
             Self::ChangeGroup(_) => "change_group",
             Self::ReadGroup { .. } => "read_group",
             Self::ReadRoster(_) => "read_roster",
+            Self::ListAskers(_) => "list_askers",
+            Self::ReadPins(_) => "read_pins",
             Self::MarkRead(_) => "mark_read",
             Self::ReadReceipts(_) => "read_receipts",
             Self::SetFlags(_) => "set_flags",
@@ -183,10 +189,11 @@ impl Request {
         match self {
             Self::SendMessage(send) => vnodes.of_target(user, &send.to),
             Self::ReadHistory(read) => vnodes.of_target(user, &read.with),
+            Self::ReadPins(with) => vnodes.of_target(user, with),
             Self::CreateGroup(create) => vnodes.of_group(ConversationId::group(user, create.id)),
             Self::ChangeGroup(change) => vnodes.of_group(change.group),
             Self::ReadGroup { group } | Self::ListHooks { group } => vnodes.of_group(*group),
-            Self::ReadRoster(read) => vnodes.of_group(read.group),
+            Self::ReadRoster(read) | Self::ListAskers(read) => vnodes.of_group(read.group),
             Self::BlockUser(block) => vnodes.of_direct(user, &block.user),
             Self::Keys(keys) => keys.home(user, vnodes),
             Self::CreateFile(create) => vnodes.of_target(user, &create.target),
@@ -229,8 +236,9 @@ impl Request {
             Self::ListDevices => (AnswerKind::Devices, Small, Read),
             Self::ChangeGroup(_) => (AnswerKind::SentOrDone, Small, Write),
             Self::ReadGroup { .. } => (AnswerKind::Group, Small, Read),
-            Self::ReadRoster(_) => (AnswerKind::Roster, Page, Read),
+            Self::ReadRoster(_) | Self::ListAskers(_) => (AnswerKind::Roster, Page, Read),
             Self::ReadReceipts(_) => (AnswerKind::Receipts, Page, Read),
+            Self::ReadPins(_) => (AnswerKind::Pins, Small, Read),
             Self::ReadSettings => (AnswerKind::Settings, Small, Read),
             Self::ReadQuietHours => (AnswerKind::QuietHours, Small, Read),
             Self::ChangeQuietHours(_) => (AnswerKind::QuietHours, Small, Write),
@@ -274,6 +282,8 @@ impl Request {
             | Self::ChangeGroup(_)
             | Self::ReadGroup { .. }
             | Self::ReadRoster(_)
+            | Self::ListAskers(_)
+            | Self::ReadPins(_)
             | Self::MarkRead(_)
             | Self::ReadReceipts(_)
             | Self::SetFlags(_)

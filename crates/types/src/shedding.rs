@@ -56,6 +56,8 @@ impl Class {
             | Request::ChangeGroup(_)
             | Request::ReadGroup { .. }
             | Request::ReadRoster(_)
+            | Request::ListAskers(_)
+            | Request::ReadPins(_)
             | Request::ListDevices
             | Request::RenameDevice(_)
             | Request::MarkRead(_)

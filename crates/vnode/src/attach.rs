@@ -1,7 +1,6 @@
 //! Decides a login, and registers the device that logs in.
 
 use iris_server_limits::{LOGIN_SKEW_MS_MAX, NONCES_STORED_MAX};
-use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::{Login, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Offset, Timestamp, UserId};
@@ -49,8 +48,7 @@ pub fn decide(
         return Err(ErrorCode::TokenRevoked);
     }
     let known = state.devices.as_deref();
-    // No new user gets the name under which webhooks post.
-    if known.is_none() && state.account.is_none() && login.user.as_str() == NOTICE_AUTHOR {
+    if known.is_none() && state.account.is_none() && iris_types::is_reserved(&login.user) {
         return Err(ErrorCode::BadToken);
     }
     check_time(login.at, times)?;

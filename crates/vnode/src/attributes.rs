@@ -83,6 +83,7 @@ pub(crate) fn is_retry_of(stored: &Body, retry: &Body) -> bool {
     has_same_content
         && has_same_end
         && (first.quiet, first.timer) == (again.quiet, again.timer)
+        && (first.pin == again.pin || stored.as_stub().is_some())
         && first.removes.iter().all(|removed| again.removes.contains(removed))
 }
 

@@ -11,10 +11,10 @@ use iris_types::{
 use crate::conversation::{Author, Conversation, KeyLogEnd};
 use crate::events::{Authorship, Event, MessageEvent};
 use crate::forward::Recipient;
-use crate::group::{Group, Member, Membership, MembershipPeriod};
+use crate::group::{Entry, Group, Member, Membership, MembershipPeriod, describes};
 use crate::rows::MessageRow;
 use crate::send_message::{DedupLookup, IdCheck, append, check_device, check_id, check_users, compare_id};
-use crate::{ChunkNumber, Map, key_log};
+use crate::{ChunkNumber, Map, key_log, open_group};
 
 /// Outcome of a request to change or create a group.
 #[derive(Debug)]
@@ -46,9 +46,9 @@ pub struct DecidedChange {
 
 /// A change of a group that has passed all checks but is not applied yet. `memberships` lists the affected users, each
 /// with the new membership.
-struct Plan {
-    change: Change,
-    memberships: Vec<(UserId, Membership)>,
+pub(crate) struct Plan {
+    pub(crate) change: Change,
+    pub(crate) memberships: Vec<(UserId, Membership)>,
 }
 
 /// Decides a request to change a group. `members_max` limits the number of members and invited users.
@@ -83,7 +83,7 @@ pub fn hand_over(
 }
 
 /// Decides a request for which `plan` checks the rules.
-fn decide_planned(
+pub(crate) fn decide_planned(
     conversation: &mut Conversation,
     user: &UserId,
     request: &ChangeGroup,
@@ -126,23 +126,37 @@ fn decide_planned(
     for (user, _) in group.members() {
         recipients.insert(user.clone(), Recipient::member(user.clone()));
     }
-    let mut events = Vec::new();
-    if change_info(group, &plan.change) {
+    let was_open = group.info.policy.is_open();
+    let has_changed_info = change_info(group, &plan.change);
+    let mut events = open_group::apply(group, id, &request.change, now);
+    if has_changed_info {
         events.push(Event::Group { group: id, info: group.info.encode() });
     }
+    // Writers have to read the policy again, or their next key event would undo this change.
+    let needs_key_event = needs_key_event(&plan.change)
+        || request.change == GroupChange::ShareHistory
+        || was_open != group.info.policy.is_open();
+    let entry = if lookups.has_open_groups {
+        open_group::entry_after(group, user, &plan.change)
+    } else {
+        Entry::ByInvitation
+    };
     for (user, membership) in plan.memberships {
+        let stays_out = membership == Membership::Gone && group.membership(&user) == Membership::Gone;
         let recipient =
-            set_membership(group, &user, membership, (seq, KeyLogEnd { last: key_event, ..keys }));
+            set_membership(group, &user, membership, entry, (seq, KeyLogEnd { last: key_event, ..keys }));
         if let Some(member) = group.roster.get(&user) {
             events.push(Event::Member { group: id, user: user.clone(), member: member.encode() });
         }
-        recipients.insert(user, recipient);
+        if !stays_out {
+            recipients.insert(user, recipient);
+        }
     }
     let mut recipients: Vec<Recipient> = recipients.into_values().collect();
     recipients.sort_unstable_by(|one, other| one.user.cmp(&other.user));
     let (authorship, body) = (Authorship::Group { author: user.clone() }, plan.change.to_body());
     let (event, sent) = append(conversation, authorship, request.id, id_key, body.clone(), (seq, now), chunk);
-    if needs_key_event(&plan.change) {
+    if needs_key_event {
         events.push(key_log::append_change(conversation, key_event, user, &body, now).into());
     }
     Decision::New(DecidedChange { event, sent, events, recipients })
@@ -169,24 +183,32 @@ fn is_made_by(change: &Change, user: &UserId, request: &GroupChange) -> bool {
         // The change also names the new owner, whom the request does not name.
         (Change::Left(_), GroupChange::Leave) => true,
         (Change::Left(_), GroupChange::Remove(other)) => other == user,
-        (change, request) => *change == requested(request),
+        (Change::Invited(asker), GroupChange::Join) => asker == user,
+        (Change::Joined, GroupChange::Join) => true,
+        (Change::Policy(policy), GroupChange::SetPolicy(wanted)) => policy.bits() == wanted.bits(),
+        (Change::Policy(policy), GroupChange::SetOpen(is_open)) => policy.is_open() == *is_open,
+        (Change::Policy(policy), GroupChange::ShareHistory) => policy.allows(Policy::OPEN_HISTORY),
+        (change, request) => Some(change) == requested(request).as_ref(),
     }
 }
 
-/// Converts a requested change into the change that the group's message records. For a request to leave, the result
-/// names no new owner. [`leave`] chooses the new owner.
-fn requested(change: &GroupChange) -> Change {
-    match change {
+/// Converts a requested change into the change that the group's message records. Returns `None` if that depends on the
+/// group's state.
+fn requested(change: &GroupChange) -> Option<Change> {
+    Some(match change {
         GroupChange::Invite(user) => Change::Invited(user.clone()),
-        GroupChange::Add(user) => Change::Added(user.clone()),
+        GroupChange::Add(user) | GroupChange::LetIn { user, .. } => Change::Added(user.clone()),
         GroupChange::Remove(user) => Change::Removed(user.clone()),
         GroupChange::Accept => Change::Joined,
-        GroupChange::Leave => Change::Left(None),
         GroupChange::Rename(title) => Change::Renamed(title.clone()),
         GroupChange::Describe(description) => Change::Described(description.clone()),
         GroupChange::SetRole(user, role) => Change::Role(*role, user.clone()),
-        GroupChange::SetPolicy(policy) => Change::Policy(*policy),
-    }
+        GroupChange::Leave
+        | GroupChange::SetPolicy(_)
+        | GroupChange::SetOpen(_)
+        | GroupChange::ShareHistory
+        | GroupChange::Join => return None,
+    })
 }
 
 /// Checks if `user` may make the change, and returns it with the memberships that it alters. Returns `None` if the
@@ -200,6 +222,11 @@ fn plan(
     let membership = group.membership(user);
     let role = match (membership, change) {
         (Membership::Joined(role), _) => role,
+        (_, GroupChange::Join) => return open_group::join(group, user, members_max),
+        // A member has to sign the admission first, or the other members would raise an alarm.
+        (Membership::Invited, GroupChange::Accept) if group.is_asker(user) => {
+            return Err(ErrorCode::NotAllowed);
+        }
         (Membership::Invited, GroupChange::Accept) => return Ok(Some(accept(group, user))),
         (Membership::Invited, GroupChange::Leave) => {
             return Ok(Some(Plan {
@@ -212,11 +239,12 @@ fn plan(
         (Membership::Invited | Membership::Gone, _) => return Err(ErrorCode::NotMember),
     };
     let memberships = match change {
-        GroupChange::Accept => return Ok(None),
+        GroupChange::Accept | GroupChange::Join => return Ok(None),
         GroupChange::Remove(other) if other == user => return Ok(Some(leave(group, user, role))),
         GroupChange::Leave => return Ok(Some(leave(group, user, role))),
         GroupChange::Invite(other) => invite(group, role, other, members_max)?,
         GroupChange::Add(other) => add(group, role, other, members_max)?,
+        GroupChange::LetIn { user: other, asked } => open_group::let_in(group, other, *asked)?,
         GroupChange::Remove(other) => remove(group, role, other)?,
         GroupChange::SetRole(other, new) => set_role(group, (user, role), other, *new)?,
         // Frames may have hidden characters, but a new text may not.
@@ -228,13 +256,15 @@ fn plan(
             GroupDescription::new(text.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
             set_info(describes(role, group.info.policy), group.info.description == *text)?
         }
-        GroupChange::SetPolicy(policy) => set_info(role >= Role::Admin, group.info.policy == *policy)?,
+        GroupChange::SetPolicy(policy) => return open_group::set_policy(group, role, *policy),
+        GroupChange::SetOpen(is_open) => return open_group::set_open(group, role, *is_open),
+        GroupChange::ShareHistory => return open_group::share_history(group, role),
     };
-    Ok(memberships.map(|memberships| Plan { change: requested(change), memberships }))
+    Ok(requested(change).zip(memberships).map(|(change, memberships)| Plan { change, memberships }))
 }
 
 /// Users whose membership changes, each with the new membership. `None` if the group is already as requested.
-type NewMemberships = Option<Vec<(UserId, Membership)>>;
+pub(crate) type NewMemberships = Option<Vec<(UserId, Membership)>>;
 
 fn invite(
     group: &Group,
@@ -243,18 +273,25 @@ fn invite(
     members_max: usize,
 ) -> Result<NewMemberships, ErrorCode> {
     check(invites(role, group.info.policy))?;
-    if group.membership(other) != Membership::Gone {
-        return Ok(None);
+    match group.membership(other) {
+        Membership::Gone => {
+            open_group::check_return(group, role, other)?;
+            check_capacity(group, other, members_max)?;
+        }
+        Membership::Invited if group.is_asker(other) => {}
+        Membership::Invited | Membership::Joined(_) => return Ok(None),
     }
-    check_capacity(group, other, members_max)?;
     Ok(Some(vec![(other.clone(), Membership::Invited)]))
 }
 
 fn add(group: &Group, role: Role, other: &UserId, members_max: usize) -> Result<NewMemberships, ErrorCode> {
-    check(adds(role, group.info.policy))?;
+    check(adds(role, group.info.policy) || open_group::may_add(group, role, other))?;
     match group.membership(other) {
         Membership::Joined(_) => return Ok(None),
-        Membership::Gone => check_capacity(group, other, members_max)?,
+        Membership::Gone => {
+            open_group::check_return(group, role, other)?;
+            check_capacity(group, other, members_max)?;
+        }
         Membership::Invited => {}
     }
     Ok(Some(vec![(other.clone(), Membership::Joined(Role::Member))]))
@@ -262,8 +299,12 @@ fn add(group: &Group, role: Role, other: &UserId, members_max: usize) -> Result<
 
 fn remove(group: &Group, role: Role, other: &UserId) -> Result<NewMemberships, ErrorCode> {
     match group.membership(other) {
-        Membership::Gone if group.roster.contains_key(other) => return Ok(None),
-        Membership::Gone => return Err(ErrorCode::UnknownMember),
+        Membership::Gone if !group.roster.contains_key(other) => return Err(ErrorCode::UnknownMember),
+        // Leaving first must not get around a removal from an open group.
+        Membership::Gone
+            if role >= Role::Admin && group.info.policy.is_open() && !group.has_removed(other) => {}
+        Membership::Gone => return Ok(None),
+        Membership::Invited if group.is_asker(other) => check(role >= Role::Admin)?,
         // Members who may invite users may also withdraw invitations.
         Membership::Invited => check(invites(role, group.info.policy))?,
         Membership::Joined(theirs) => check(role >= Role::Admin && role > theirs)?,
@@ -327,20 +368,20 @@ fn change_info(group: &mut Group, change: &Change) -> bool {
     }
 }
 
-/// Plans a change of title, description or policy. Fails unless `is_allowed`. Returns `None` if the group already has
+/// Plans a change of title or description. Fails unless `is_allowed`. Returns `None` if the group already has
 /// the requested value (`is_so`), and otherwise an empty list, because no membership changes.
 fn set_info(is_allowed: bool, is_so: bool) -> Result<NewMemberships, ErrorCode> {
     check(is_allowed)?;
     Ok((!is_so).then(Vec::new))
 }
 
-fn accept(group: &Group, user: &UserId) -> Plan {
+pub(crate) fn accept(group: &Group, user: &UserId) -> Plan {
     // A user who joins a group without members becomes its owner, because nobody could change the group otherwise.
     let role = if group.joined == 0 { Role::Owner } else { Role::Member };
     Plan { change: Change::Joined, memberships: vec![(user.clone(), Membership::Joined(role))] }
 }
 
-const fn check(is_allowed: bool) -> Result<(), ErrorCode> {
+pub(crate) const fn check(is_allowed: bool) -> Result<(), ErrorCode> {
     if is_allowed { Ok(()) } else { Err(ErrorCode::NotAllowed) }
 }
 
@@ -352,12 +393,11 @@ pub(crate) fn adds(role: Role, policy: Policy) -> bool {
     policy.allows(Policy::MEMBERS_ADD) || role >= Role::Admin && policy.allows(Policy::ADMINS_ADD)
 }
 
-fn describes(role: Role, policy: Policy) -> bool {
-    role >= Role::Admin || policy.allows(Policy::MEMBERS_DESCRIBE)
-}
-
 /// Refuses to add or invite `user` if the group has too many members and invited users, or too many former members.
-fn check_capacity(group: &Group, user: &UserId, members_max: usize) -> Result<(), ErrorCode> {
+pub(crate) fn check_capacity(group: &Group, user: &UserId, members_max: usize) -> Result<(), ErrorCode> {
+    if user.as_str() == iris_types::EVERYBODY {
+        return Err(ErrorCode::UnknownUser);
+    }
     let is_full = group.joined + group.invited >= members_max;
     let is_new = !group.roster.contains_key(user);
     if is_full || is_new && group.roster.len() >= GROUP_ROSTER_MAX {
@@ -373,12 +413,14 @@ fn set_membership(
     group: &mut Group,
     user: &UserId,
     membership: Membership,
+    entry: Entry,
     (seq, keys): (Seq, KeyLogEnd),
 ) -> Recipient {
     let mut member = group.roster.get(user).cloned().unwrap_or_else(Member::never_joined);
     let (before, is_open) = (member.membership, group.info.policy.allows(Policy::OPEN_HISTORY));
     let mut recipient = Recipient::member(user.clone());
     member.membership = membership;
+    member.entry = if matches!(membership, Membership::Joined(_)) { Entry::ByInvitation } else { entry };
     match (before, membership) {
         (Membership::Joined(_), Membership::Joined(_)) => {}
         (_, Membership::Joined(_)) => {

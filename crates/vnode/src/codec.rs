@@ -393,14 +393,7 @@ pub(crate) fn put_timer(bytes: &mut Vec<u8>, timer: Timer) {
     }
 }
 
-/// Reads the tagged fields at the end of a row that [`put_timer`] has completed.
-pub(crate) fn read_timer(mut tagged: TaggedFields) -> Result<Timer, Malformed> {
-    let timer = take_timer(&mut tagged)?;
-    tagged.end()?;
-    Ok(timer)
-}
-
-/// Does the same as [`read_timer`] for a row that may have further fields.
+/// Reads the field that [`put_timer`] has written.
 pub(crate) fn take_timer(tagged: &mut TaggedFields) -> Result<Timer, Malformed> {
     let Some(mut field) = tagged.take(TIMER_TAG)? else { return Ok(Timer::OFF) };
     let timer = Timer::from_seconds(field.count()?).filter(|timer| *timer != Timer::OFF);

@@ -11,6 +11,7 @@ use iris_types::{
 use crate::codec::{Malformed, Reader, put_varint};
 use crate::events::Authorship;
 use crate::rows::MessageRow;
+use crate::stored_pins::StoredPins;
 use crate::{ChunkNumber, Group};
 
 /// One of the two members of a direct conversation: the one whose name comes first in byte order, or the other one. In
@@ -180,6 +181,7 @@ pub struct Direct {
     pub last_ids: [Option<MessageId>; 2],
     pub members: DirectMembers,
     pub timer: Timer,
+    pub pins: StoredPins,
 }
 
 /// Receipt markers and flags of each member of a direct conversation, the one whose name sorts first at index 0.
@@ -207,6 +209,7 @@ impl Conversation {
             last_ids: [None, None],
             members: DirectMembers::default(),
             timer: Timer::OFF,
+            pins: StoredPins::default(),
         };
         Self::of(id, Members::Direct(direct), last)
     }

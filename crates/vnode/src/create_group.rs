@@ -46,7 +46,7 @@ pub fn decide(
     others.dedup();
     let checked = checked
         .and_then(|()| if others.len() + 1 > members_max { Err(ErrorCode::GroupFull) } else { Ok(()) })
-        .and_then(|()| check_texts(create))
+        .and_then(|()| check_names(create))
         .and_then(|()| check_users(&lookups));
     if let Err(code) = checked {
         return Decision::Refused { code, after: conversation.last_change };
@@ -65,7 +65,9 @@ pub fn decide(
         created_at: now,
         request,
         timer: Timer::OFF,
+        pins: Default::default(),
         hooks: Vec::new(),
+        opened_at: Timestamp(0),
     };
     let mut group = Group::new(info);
     let mut recipients = Vec::with_capacity(others.len() + 1);
@@ -94,10 +96,13 @@ pub fn decide(
     Decision::New(DecidedChange { event, sent, events, recipients })
 }
 
-/// Refuses hidden characters, which frames may have.
-fn check_texts(create: &CreateGroup) -> Result<(), ErrorCode> {
+/// Refuses hidden characters, which frames may have, and the name that stands for all colleagues.
+fn check_names(create: &CreateGroup) -> Result<(), ErrorCode> {
     GroupTitle::new(create.title.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
     GroupDescription::new(create.description.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
+    if create.members.iter().any(|user| user.as_str() == iris_types::EVERYBODY) {
+        return Err(ErrorCode::UnknownUser);
+    }
     Ok(())
 }
 

@@ -1,9 +1,10 @@
 //! State of a group in memory: its settings, and all current, former and invited members.
 //!
 //! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16; tagged
-//! field 1: seconds of the timer, 2: [webhooks](crate::stored_hook), 3: the tenure of each, 1. [`Member`]:
+//! field 1: seconds of the timer, 2: [webhooks](crate::stored_hook), 3: the tenure of each, 1; 5: opened-at; 6: [pins](crate::pins). [`Member`]:
 //! membership 1 (0: gone, 1 to 3: the role, 4: invited), since seq, receipt markers (delivered, read), number of
-//! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created).
+//! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created);
+//! 2: [`Entry`] 1.
 
 use std::collections::BTreeMap;
 
@@ -19,6 +20,7 @@ use crate::codec::{
 };
 use crate::conversation::KeyLogEnd;
 use crate::stored_hook::{StoredHook, Tenure};
+use crate::stored_pins::StoredPins;
 use crate::token_bucket::TokenBucket;
 
 /// Tag of [`GroupInfo::hooks`] in a group's row.
@@ -27,8 +29,12 @@ const TAG_HOOKS: u64 = 2;
 const TAG_TENURES: u64 = 3;
 /// Tag of their last refusals.
 const TAG_REFUSALS: u64 = 4;
+/// Tag of [`GroupInfo::opened_at`].
+const TAG_OPENED_AT: u64 = 5;
 /// Tag of [`Member::key_log_end`] in a member's row.
 const TAG_KEY_LOG_END: u64 = 1;
+/// Tag of [`Member::entry`].
+const TAG_ENTRY: u64 = 2;
 
 /// In-memory state of a group, on which requests are decided: its settings and its roster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,8 +66,11 @@ pub struct GroupInfo {
     /// is not enough for this, because it contains only the title.
     pub request: [u8; 16],
     pub timer: Timer,
+    pub pins: StoredPins,
     /// Incoming webhooks, oldest first.
     pub hooks: Vec<StoredHook>,
+    /// Date at which the group was last opened, 0 if it never was. A closing that is repeated after a restore is compared with it.
+    pub opened_at: Timestamp,
 }
 
 /// A current or former member, or an invited user.
@@ -76,6 +85,19 @@ pub struct Member {
     pub last_sent: LastSent,
     /// End of the key log when the last period of membership ended. A former member reads the key log up to here.
     pub key_log_end: KeyLogEnd,
+    pub entry: Entry,
+}
+
+/// The way in which a user who is no member can become one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Entry {
+    /// An invited user accepts. A former member needs an admin if the group is open, because an admin may have removed them.
+    #[default]
+    ByInvitation = 0,
+    /// The user has asked to join, and waits for a member to add them.
+    Asked = 1,
+    /// The user is gone, but not by an admin's decision, and so may ask to join.
+    MayAsk = 2,
 }
 
 /// Seq of a member's last message in a group, and the counts in the last receipt that was sent for it: how many other
@@ -141,6 +163,18 @@ impl Group {
         if let Membership::Joined(role) = self.membership(user) { Some(role) } else { None }
     }
 
+    /// Returns `true` if the user has asked to join, and has not been added yet.
+    #[must_use]
+    pub fn is_asker(&self, user: &UserId) -> bool {
+        self.roster.get(user).is_some_and(Member::is_asker)
+    }
+
+    /// Returns `true` if only an admin can bring the user back into this group while it is open.
+    #[must_use]
+    pub fn has_removed(&self, user: &UserId) -> bool {
+        self.roster.get(user).is_some_and(|it| it.membership == Membership::Gone && it.entry != Entry::MayAsk)
+    }
+
     /// Returns the current members, ascending by name.
     pub fn members(&self) -> impl Iterator<Item = (&UserId, &Member)> {
         self.roster.iter().filter(|(_, member)| matches!(member.membership, Membership::Joined(_)))
@@ -189,7 +223,7 @@ impl GroupInfo {
         let mut bytes =
             Vec::with_capacity(26 + self.title.as_bytes().len() + self.description.as_bytes().len());
         put_date(&mut bytes, self.created_at);
-        bytes.put_u8(self.policy.bits());
+        bytes.put_u8(self.policy.to_byte());
         put_name(&mut bytes, self.title.as_bytes());
         put_sized(&mut bytes, self.description.as_bytes());
         bytes.put_slice(&self.request);
@@ -208,6 +242,12 @@ impl GroupInfo {
             self.hooks.iter().for_each(|hook| hook.put_refusal(&mut field));
             put_tagged(&mut bytes, TAG_REFUSALS, &field);
         }
+        if self.opened_at != Timestamp(0) {
+            let mut field = Vec::new();
+            put_date(&mut field, self.opened_at);
+            put_tagged(&mut bytes, TAG_OPENED_AT, &field);
+        }
+        self.pins.put(&mut bytes);
         Bytes::from(bytes)
     }
 
@@ -218,7 +258,7 @@ impl GroupInfo {
         let layout = "group row";
         let mut reader = Reader::new(bytes, layout);
         let created_at = reader.date()?;
-        let policy = Policy::from_bits(reader.u8()?).ok_or(Malformed(layout))?;
+        let policy = Policy::from_byte(reader.u8()?);
         let title = reader.title()?;
         let description = GroupDescription::from_bytes(&reader.sized()?).map_err(|_| Malformed(layout))?;
         let request = reader.array()?;
@@ -237,8 +277,14 @@ impl GroupInfo {
             }
             field.end()?;
         }
+        let mut opened_at = Timestamp(0);
+        if let Some(mut field) = fields.take(TAG_OPENED_AT)? {
+            opened_at = field.date()?;
+            field.end()?;
+        }
+        let pins = StoredPins::take(&mut fields)?;
         fields.end()?;
-        Ok(Self { title, description, policy, created_at, request, timer, hooks })
+        Ok(Self { title, description, policy, created_at, request, timer, pins, hooks, opened_at })
     }
 }
 
@@ -253,7 +299,13 @@ impl Member {
             periods: Vec::new(),
             last_sent: LastSent { seq: Seq::ZERO, delivered: 0, read: 0 },
             key_log_end: KeyLogEnd { last: KeyEventNumber::ZERO, created: KeyEventNumber::ZERO },
+            entry: Entry::ByInvitation,
         }
+    }
+
+    #[must_use]
+    pub fn is_asker(&self) -> bool {
+        self.membership == Membership::Invited && self.entry == Entry::Asked
     }
 
     /// Encodes the member as the value of its row. [`Self::last_sent`] is left out: it has a row of its own, because it
@@ -279,6 +331,9 @@ impl Member {
             self.key_log_end.put(&mut field);
             put_tagged(&mut bytes, TAG_KEY_LOG_END, &field);
         }
+        if self.entry != Entry::ByInvitation {
+            put_tagged(&mut bytes, TAG_ENTRY, &[self.entry as u8]);
+        }
         Bytes::from(bytes)
     }
 
@@ -300,7 +355,24 @@ impl Member {
         let read_end =
             |mut field: Reader| KeyLogEnd::read(&mut field).and_then(|end| field.end().map(|()| end));
         let key_log_end = fields.take(TAG_KEY_LOG_END)?.map(read_end).transpose()?.unwrap_or_default();
+        let entry = fields.take(TAG_ENTRY)?.map(Entry::read).transpose()?.unwrap_or_default();
         fields.end()?;
-        Ok(Self { membership, since, marks, periods, last_sent: LastSent::default(), key_log_end })
+        Ok(Self { membership, since, marks, periods, last_sent: LastSent::default(), key_log_end, entry })
     }
+}
+
+impl Entry {
+    fn read(mut field: Reader) -> Result<Self, Malformed> {
+        let entry = match field.u8()? {
+            1 => Self::Asked,
+            2 => Self::MayAsk,
+            _ => return Err(field.malformed()),
+        };
+        field.end().map(|()| entry)
+    }
+}
+
+/// Returns `true` if a member may change title, description, picture and pins.
+pub(crate) fn describes(role: Role, policy: Policy) -> bool {
+    role >= Role::Admin || policy.allows(Policy::MEMBERS_DESCRIBE)
 }

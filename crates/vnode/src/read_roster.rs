@@ -9,6 +9,14 @@ use iris_types::{ErrorCode, RosterItem, RosterPage, UserId};
 use crate::Conversation;
 use crate::group::{Member, Membership};
 
+/// The part of a roster that a request reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RosterPart {
+    All,
+    /// The invited users who have asked to join.
+    Askers,
+}
+
 /// Returns a page of a group's members and invited users. It may be sent only after
 /// [`Conversation::group_change_chunk`] is committed.
 ///
@@ -18,6 +26,7 @@ pub fn page(
     conversation: &Conversation,
     user: &UserId,
     request: &ReadRoster,
+    part: RosterPart,
 ) -> Result<RosterPage, ErrorCode> {
     let group = conversation.group().ok_or(ErrorCode::NotMember)?;
     if group.membership(user) == Membership::Gone {
@@ -28,6 +37,7 @@ pub fn page(
     let there = group
         .roster
         .range::<UserId, _>((start, Bound::Unbounded))
+        .filter(|(_, member)| part == RosterPart::All || member.is_asker())
         .filter_map(|(user, member)| item(user, member));
     let mut items: Vec<RosterItem> = there.take(limit + 1).collect();
     let more = items.len() > limit;

@@ -7,7 +7,8 @@
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
 //! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: vnode 2, epoch, date;
 //! 23 a file: conversation 16, id 16, created-at; 24 a write to a device list: position of its identity, last position,
-//! generation 2, name of a shared value (empty for an entry) and bytes, each behind its length; 25 a registration: the device's name.
+//! generation 2, name of a shared value (empty for an entry) and bytes, each behind its length; 25 a registration: the device's name;
+//! 26 being a colleague; 27 the openness of a group: the group 16.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
@@ -17,7 +18,7 @@ use iris_types::keys::RevocationCause;
 use iris_types::request::TokenInfo;
 use iris_types::{ConversationId, DeviceId, Epoch, FileId, Timestamp, UserId, VnodeId};
 
-use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
+use crate::account::{Account, ColleagueDecision, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
 use crate::restored::{DeletedMessage, Horizon, KeyWrite};
@@ -85,6 +86,10 @@ pub enum Revoked {
     Keys(Box<KeyWrite>),
     /// The absence of a device: it has logged in for the first time.
     Registration(DeviceId),
+    /// The right to join open groups, if it was given before the revocation.
+    Colleague,
+    /// The openness of a group, if it was opened before the revocation. The user is the author of notices.
+    OpenGroup(ConversationId),
 }
 
 impl Revoked {
@@ -99,6 +104,8 @@ impl Revoked {
                 | Self::Purged(_)
                 | Self::Keys(_)
                 | Self::Registration(_)
+                | Self::Colleague
+                | Self::OpenGroup(_)
         )
     }
 
@@ -185,8 +192,14 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
-            // `hooks::revoke` and `user_keys::repeat` repeat the first two. The others are not about the user.
+            Revoked::Colleague => {
+                self.withdraw_colleague(state);
+                account_event(state, user, chunk).into_iter().collect()
+            }
+            // `hooks::revoke`, `open_group::close_again` and `user_keys::repeat` repeat the first three. The others are not about
+            // the user.
             Revoked::Hook { .. }
+            | Revoked::OpenGroup(_)
             | Revoked::Keys(_)
             | Revoked::Message(_)
             | Revoked::File(_)
@@ -196,6 +209,16 @@ impl Revocation {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
             }
+        }
+    }
+
+    fn withdraw_colleague(&self, state: &mut UserState) {
+        let account =
+            state.account.as_mut().filter(|account| account.colleague.is_none_or(|it| it.at < self.at));
+        if let Some(account) = account {
+            account.changed_at = account.changed_at.max(self.at);
+            account.colleague =
+                Some(ColleagueDecision { is_colleague: false, at: self.at, awaits_default_groups: false });
         }
     }
 
@@ -234,6 +257,8 @@ impl Revocation {
             | Revoked::Purged(_)
             | Revoked::Keys(_)
             | Revoked::Registration(_)
+            | Revoked::Colleague
+            | Revoked::OpenGroup(_)
             | Revoked::Erased => false,
         }
     }
@@ -277,6 +302,11 @@ impl Revocation {
                 bytes.put_slice(&hash.0);
             }
             Revoked::Provider => bytes.put_u8(19),
+            Revoked::Colleague => bytes.put_u8(26),
+            Revoked::OpenGroup(group) => {
+                bytes.put_u8(27);
+                bytes.put_slice(&group.0);
+            }
             Revoked::Message(message) => {
                 bytes.put_u8(20);
                 bytes.put_slice(&message.conversation.0);
@@ -370,6 +400,8 @@ impl Revocation {
             }),
             24 => Revoked::Keys(Box::new(KeyWrite::read(reader)?)),
             25 => Revoked::Registration(reader.device()?),
+            26 => Revoked::Colleague,
+            27 => Revoked::OpenGroup(reader.conversation()?),
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

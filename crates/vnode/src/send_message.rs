@@ -28,6 +28,8 @@ pub struct DedupLookup {
     pub has_author_ids: bool,
     /// `true` if the format of the data can store that a message mentions all members.
     pub has_mentions_of_all: bool,
+    /// `true` if the format of the data can store who may ask to join a group.
+    pub has_open_groups: bool,
     /// `true` if the message that [`SendMessage::previous`] names is committed. Used only if [`must_look_up_previous`]
     /// returns `true`.
     pub previous_exists: bool,
@@ -138,6 +140,7 @@ fn check_new(
         check_body(conversation, &send.body, lookups.requires_encryption)?;
     }
     check_attributes(conversation, author, &send.body)?;
+    crate::pins::check(conversation, author, &send.body)?;
     check_upload(conversation, author, &send.body, now)?;
     check_removes(conversation, author, &lookups.targets)?;
     check_previous(conversation, author, send, lookups)?;

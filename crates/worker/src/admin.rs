@@ -89,6 +89,14 @@ pub enum GroupCommand {
     RevokeHook { group: ConversationId, hash: HookHash },
     /// Reads or changes the webhooks of a group, whoever the user is.
     Hooks(HookCall),
+    /// Reads an open group, and the user's relation to it.
+    ReadOpen { group: ConversationId },
+    /// Reads or changes the picture of a group.
+    Picture { group: ConversationId, call: iris_vnode::picture::PictureCall },
+    /// Asks to join an open group, unless the user has ever been in it.
+    JoinDefault { group: ConversationId, id: MessageId },
+    /// Closes a group again, because a restore has undone its closing. Like [`Self::RevokeHook`], it needs no format.
+    CloseAgain { group: ConversationId, closed_at: Timestamp },
 }
 
 impl AdminCommand {
@@ -99,6 +107,10 @@ impl AdminCommand {
             Revoked::Hook { group, hash } => {
                 Self::Groups { user: revocation.user, command: GroupCommand::RevokeHook { group, hash } }
             }
+            Revoked::OpenGroup(group) => Self::Groups {
+                user: revocation.user,
+                command: GroupCommand::CloseAgain { group, closed_at: revocation.at },
+            },
             _ => Self::Repeat(revocation),
         }
     }
@@ -128,6 +140,9 @@ impl AdminCommand {
             }
             AccountCall::PostNotice { post } => GroupCommand::Post(Box::new(post)),
             AccountCall::Hooks(call) => GroupCommand::Hooks(call),
+            AccountCall::ReadOpenGroup { group } => GroupCommand::ReadOpen { group },
+            AccountCall::GroupPicture { group, call } => GroupCommand::Picture { group, call },
+            AccountCall::JoinDefaultGroup { group, id } => GroupCommand::JoinDefault { group, id },
             // No user's vnode checks the role for this call.
             call @ AccountCall::InCell { .. } => return Self::Account { user, call: Box::new(call) },
             _ => return Self::Account { user, call: Box::new(call) },
@@ -163,6 +178,11 @@ impl AdminCommand {
             } => iris_vnode::files::SEALS,
             Self::Groups { command: GroupCommand::Post(post), .. } => post.format(),
             Self::Groups { command: GroupCommand::Hooks(_), .. } => iris_vnode::stored_hook::TENURES,
+            Self::Groups {
+                command: GroupCommand::ReadOpen { .. } | GroupCommand::JoinDefault { .. },
+                ..
+            } => iris_types::Format::OPEN_GROUPS,
+            Self::Groups { command: GroupCommand::Picture { .. }, .. } => iris_types::Format::PICTURES,
             _ => iris_types::Format::FIRST,
         }
     }
@@ -191,6 +211,10 @@ impl AdminCommand {
                     GroupCommand::Leave { group, .. }
                     | GroupCommand::Read { group, .. }
                     | GroupCommand::HandOver { group, .. }
+                    | GroupCommand::ReadOpen { group }
+                    | GroupCommand::Picture { group, .. }
+                    | GroupCommand::JoinDefault { group, .. }
+                    | GroupCommand::CloseAgain { group, .. }
                     | GroupCommand::RevokeHook { group, .. },
                 ..
             } => vnodes.of_group(*group),

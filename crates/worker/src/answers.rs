@@ -57,7 +57,9 @@ pub(crate) fn refuse_user_command(
         }
         // The message is refused in the way of its kind, for the same reason.
         UserCommand::PassOn { message, .. } => take_for_user(cx, message),
-        UserCommand::CheckRecipient { reply_to, .. } | UserCommand::Locate { reply_to } => {
+        UserCommand::CheckRecipient { reply_to, .. }
+        | UserCommand::CheckColleague { reply_to, .. }
+        | UserCommand::Locate { reply_to } => {
             answer_relayed(
                 cx,
                 reply_to,
@@ -81,6 +83,7 @@ pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: 
         }
         UserCommand::Request { .. }
         | UserCommand::CheckRecipient { .. }
+        | UserCommand::CheckColleague { .. }
         | UserCommand::Locate { .. }
         | UserCommand::PassOn { .. } => {}
         command => refuse_user_command(vnodes, cx, command, ErrorCode::Unavailable),

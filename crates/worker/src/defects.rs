@@ -56,6 +56,7 @@ impl RequestIdentity {
             | UserCommand::Notify(_)
             | UserCommand::Locate { .. }
             | UserCommand::PassOn { .. }
+            | UserCommand::CheckColleague { .. }
             | UserCommand::CheckRecipient { .. } => {
                 return None;
             }

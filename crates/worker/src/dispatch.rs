@@ -55,15 +55,18 @@ use crate::requests::directory::directory_read;
 use crate::requests::hooks::{change_hook, list_hooks};
 use crate::requests::keys::key_request;
 use crate::requests::leave_groups::run_group_command;
+use crate::requests::list_askers::list_askers;
 use crate::requests::list_blocked::list_blocked;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::list_devices::list_devices;
 use crate::requests::mark_read::mark_read;
+use crate::requests::open_groups::answer_colleague_check;
 use crate::requests::page::page_read;
 use crate::requests::quiet_hours::{change_quiet_hours, read_quiet_hours};
 use crate::requests::read_group::read_group;
 use crate::requests::read_history::read_history;
 use crate::requests::read_inbox::read_inbox;
+use crate::requests::read_pins::read_pins;
 use crate::requests::read_receipts::{ask_receipts, read_receipts};
 use crate::requests::read_roster::read_roster;
 use crate::requests::register::run_registration;
@@ -164,6 +167,8 @@ pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller
         Request::ChangeGroup(change) => change_group(vnodes, cx, caller, change),
         Request::ReadGroup { group } => read_group(vnodes, cx, caller, group),
         Request::ReadRoster(read) => read_roster(vnodes, cx, caller, read),
+        Request::ListAskers(read) => list_askers(vnodes, cx, caller, read),
+        Request::ReadPins(with) => read_pins(vnodes, cx, caller, &with),
         Request::BlockUser(block) => block_user(vnodes, cx, caller, block),
         Request::CreateFile(create) => create_file(vnodes, cx, caller, create),
         Request::OpenFile(open) => open_file(vnodes, cx, caller, open),
@@ -215,6 +220,7 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         // If the vnode has left, the sender asks the next owner.
         Ephemeral::CheckRecipient { user, .. }
         | Ephemeral::CheckNewMember { user, .. }
+        | Ephemeral::CheckColleague { user, .. }
         | Ephemeral::LocateUser { user, .. }
         | Ephemeral::ForUser { user, .. }
             if !vnodes.accepts(cx.config.vnodes.of_user(&user)) => {}
@@ -223,6 +229,9 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         }
         Ephemeral::CheckNewMember { reply_to, user, by } => {
             user_command(vnodes, cx, &user, UserCommand::CheckRecipient { reply_to, by: Some(by) });
+        }
+        Ephemeral::CheckColleague { reply_to, user, is_own_request } => {
+            user_command(vnodes, cx, &user, UserCommand::CheckColleague { reply_to, is_own_request });
         }
         Ephemeral::LocateUser { reply_to, user } => {
             user_command(vnodes, cx, &user, UserCommand::Locate { reply_to })
@@ -321,6 +330,9 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
         UserCommand::ShowPresence(watch) => show_presence(vnodes, cx, slot, watch),
         UserCommand::Permits { reply_to } => grant_permits(vnodes, cx, slot, reply_to),
         UserCommand::CheckRecipient { reply_to, by } => answer_check(vnodes, cx, slot, reply_to, by),
+        UserCommand::CheckColleague { reply_to, is_own_request } => {
+            answer_colleague_check(vnodes, cx, slot, reply_to, is_own_request)
+        }
         UserCommand::Notify(arrival) => report_unless_blocked(vnodes, cx, slot, arrival),
         UserCommand::Locate { reply_to } => answer_location(vnodes, cx, slot, reply_to),
         UserCommand::PassOn { message, .. } => take_for_user(cx, message),
@@ -364,6 +376,8 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         | Request::ChangeGroup(_)
         | Request::ReadGroup { .. }
         | Request::ReadRoster(_)
+        | Request::ListAskers(_)
+        | Request::ReadPins(_)
         | Request::BlockUser(_)
         | Request::Keys(_)
         | Request::CreateFile(_)

@@ -62,6 +62,8 @@ pub enum Ephemeral {
     CheckRecipient { reply_to: ReplyTo, user: UserId },
     /// Asks the same as [`Self::CheckRecipient`], and also if the user has blocked `by`, who wants the user in a group.
     CheckNewMember { reply_to: ReplyTo, user: UserId, by: UserId },
+    /// Asks a user's vnode if the user is a colleague. It is answered like [`Self::CheckRecipient`].
+    CheckColleague { reply_to: ReplyTo, user: UserId, is_own_request: bool },
     /// Passes a typing notice to the users `to`, who are members of the conversation and all belong to the receiving
     /// worker.
     ShowTyping { to: Vec<UserId>, typing: Arc<Typing> },

@@ -1,5 +1,5 @@
 /** The commands of `docs/reference/chat-json.md`. */
-import type { Durability, FileInfo, Policy, Role } from './events.js';
+import type { Durability, FileInfo, Policy, Poll, Role } from './events.js';
 import type { QuietSpan, ZoneOffset } from './later-events.js';
 /** The fields of each command. The machine checks which of them go together. */
 export interface CommandFields {
@@ -13,6 +13,7 @@ export interface CommandFields {
         durability?: Durability | undefined;
         reply_to?: Pointer | undefined;
         forwarded?: boolean | undefined;
+        poll?: Poll | undefined;
         file?: FileInfo | undefined;
     };
     history: {
@@ -100,6 +101,22 @@ export interface CommandFields {
         group: string;
         policy: Policy | Policy[];
     };
+    group_open: {
+        group: string;
+    };
+    group_close: {
+        group: string;
+    };
+    group_share_history: {
+        group: string;
+    };
+    group_join: {
+        group: string;
+    };
+    group_askers: {
+        group: string;
+    };
+    open_groups: Record<string, never>;
     roster: {
         group: string;
         limit?: number | undefined;
@@ -227,6 +244,27 @@ export interface CommandFields {
         group?: string | undefined;
         seconds: number | null;
     };
+    pin: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        message: Pointer;
+        on?: boolean | undefined;
+    };
+    pins: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+    };
+    picture: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+    };
+    picture_set: {
+        group?: string | undefined;
+        jpeg: string | null;
+    };
     timeline: {
         conversation?: string | undefined;
         with?: string | undefined;
@@ -249,6 +287,13 @@ export interface CommandFields {
         conversation?: string | undefined;
         with?: string | undefined;
         group?: string | undefined;
+        limit?: number | undefined;
+    };
+    gallery: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        before?: number | undefined;
         limit?: number | undefined;
     };
     chats: Record<string, never>;
@@ -274,6 +319,13 @@ export interface CommandFields {
         group?: string | undefined;
         message: Pointer;
         path: string;
+    };
+    export: {
+        conversation?: string | undefined;
+        with?: string | undefined;
+        group?: string | undefined;
+        path: string;
+        language?: string | undefined;
     };
     cancel: {
         transfer: number;

@@ -47,6 +47,15 @@ export interface FileInfo {
     /** Hexadecimal bytes of a small picture. */
     thumbnail?: string;
 }
+/** A question and its options. A vote is a reaction with the emoji 1️⃣ to 8️⃣. */
+export interface Poll {
+    /** One line of at most 300 characters. */
+    question: string;
+    /** 2 to 8 different lines of at most 100 characters. */
+    options: Array<string>;
+    /** Each user may vote for several options. */
+    multiple?: boolean;
+}
 /** A message of a conversation. */
 export interface Message extends Content, OldEntry {
     id: string;
@@ -62,6 +71,8 @@ export interface Message extends Content, OldEntry {
     reply_to?: MessageReference;
     /** With a file, `text` is its caption or else its name. */
     file?: FileInfo;
+    /** With a poll, `text` is its question and its numbered options. */
+    poll?: Poll;
     /** Users whom the text mentions. */
     mentions?: Array<string>;
     /** `true` if the text has `@all`, and that has notified all members of the group. */
@@ -96,6 +107,8 @@ export interface Message extends Content, OldEntry {
 /** Description of a group change: its kind, the user whom it concerns, and the new values. */
 export type Change = {
     user: string;
+    /** `true` if the group is open to all colleagues after this change of its policy. */
+    open?: boolean;
 } & (({
     change: 'created' | 'renamed';
     name: string;
@@ -253,6 +266,8 @@ export interface Group extends OldGroup {
     name: string;
     description: string;
     policy: Policy[];
+    /** `true` if every colleague may join the group, and read all of it. */
+    open?: boolean;
     created_at: number;
     members: number;
     invited: number;

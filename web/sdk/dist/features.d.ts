@@ -27,6 +27,16 @@ export declare class Groups {
     /** Changes the role of a member. A new `owner` replaces the user, who becomes an admin. */
     role(group: string, user: string, role: Role): Promise<void>;
     policy(group: string, policy: Policy[]): Promise<void>;
+    /** Lets every colleague join the group, and read its whole history. For admins. */
+    open(group: string): Promise<void>;
+    /** Ends that. The members stay, and so does the policy `open_history`. */
+    close(group: string): Promise<void>;
+    /** Opens the history to new members, and also to the present ones. For admins. */
+    shareHistory(group: string): Promise<void>;
+    /** Asks to join an open group. The user counts as invited until a member's device lets them in. Their messages wait that long. */
+    join(group: string): Promise<void>;
+    /** Returns the first of the users who wait to be let in. */
+    askers(group: string): Promise<string[]>;
     get(group: string): Promise<Group>;
     /** Returns members and invited users, ascending by name. `next` is the `after` for the following ones. */
     roster(group: string, limit: number, after?: string): Promise<{

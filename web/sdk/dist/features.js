@@ -38,6 +38,26 @@ export class Groups {
     policy(group, policy) {
         return this.#change('group_policy', { group, policy });
     }
+    /** Lets every colleague join the group, and read its whole history. For admins. */
+    open(group) {
+        return this.#change('group_open', { group });
+    }
+    /** Ends that. The members stay, and so does the policy `open_history`. */
+    close(group) {
+        return this.#change('group_close', { group });
+    }
+    /** Opens the history to new members, and also to the present ones. For admins. */
+    shareHistory(group) {
+        return this.#change('group_share_history', { group });
+    }
+    /** Asks to join an open group. The user counts as invited until a member's device lets them in. Their messages wait that long. */
+    join(group) {
+        return this.#change('group_join', { group });
+    }
+    /** Returns the first of the users who wait to be let in. */
+    async askers(group) {
+        return (await this.#ask('roster', 'group_askers', { group })).items.map(({ user }) => user);
+    }
     async get(group) {
         return addToGroup((await this.#ask('group', 'group', { group })));
     }

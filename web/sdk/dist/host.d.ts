@@ -8,6 +8,7 @@ import type { Remote } from './files/remote.js';
 import type { SearchBatch } from './items.js';
 import type { Losses } from './losses.js';
 import { type Given, type MachineEvent } from './machine.js';
+import { type SearchCommand } from './searches.js';
 import type { Database } from './storage.js';
 import type { Transfer } from './transfers.js';
 import { type NamedEvent, type NewMessage, type State } from './types.js';
@@ -55,6 +56,7 @@ export interface Calls {
     search: {
         arguments: {
             id: string;
+            command?: SearchCommand;
             fields: Record<string, unknown>;
         };
         result: SearchBatch[];

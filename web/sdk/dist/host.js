@@ -90,8 +90,9 @@ export class Host {
             case 'send':
                 return this.#send(given);
             case 'search': {
-                const { id, fields } = given;
-                return this.#searches.next(id, fields);
+                // A tab of release 0.3 names no command.
+                const { id, command = 'search', fields } = given;
+                return this.#searches.next(id, command, fields);
             }
             case 'endSearch':
                 this.#searches.end(given.id);

@@ -30,6 +30,7 @@ export { IrisError } from './error.js';
 export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';
+export { isVote } from './polls.js';
 export { isQuiet } from './quiet-hours.js';
 export { newRecoveryKey } from './recovery.js';
 export { reportText } from './reports.js';

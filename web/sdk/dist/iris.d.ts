@@ -2,9 +2,10 @@
 import type { Answered } from './answers.js';
 import { type Handler } from './emitter.js';
 import { Encryption } from './encryption.js';
+import { type ExportOptions, type ExportProgress } from './export.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
-import type { ChatSummary, Hit, SearchBatch, TimelinePage } from './items.js';
+import type { ChatSummary, Hit, MessageItem, SearchBatch, TimelinePage } from './items.js';
 import type { Entry } from './events.js';
 import type { Load } from './later-events.js';
 import type { Losses } from './losses.js';
@@ -12,9 +13,11 @@ import { type AllNotices, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
 import { type MessagePointer } from './pointer.js';
 import { Quiet } from './quiet-hours.js';
+import { type Gallery } from './search.js';
 import { type Sending } from './sends.js';
 import { Timeline, type TimelineQuestion } from './timeline.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
+import { Organisation } from './organisation.js';
 import { Webhooks } from './webhooks.js';
 /** A device of a user. */
 export declare class Iris {
@@ -29,6 +32,8 @@ export declare class Iris {
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     readonly webhooks: Webhooks;
     readonly quietHours: Quiet;
+    /** The list of open groups, and the pictures of users and groups. */
+    readonly organisation: Organisation;
     /** News that needs no confirmation. Later releases add names. */
     readonly notices: {
         /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -99,8 +104,20 @@ export declare class Iris {
     edit(place: With, message: MessagePointer, text: string): Promise<Sending>;
     /** Sets all of this user's reactions to a message: at most 8, or none. */
     react(place: With, message: MessagePointer, emoji: readonly string[]): Promise<Sending>;
+    /** Votes for exactly these options of a poll, of which the first is 0. An empty list takes the vote back. Other reactions stay. */
+    vote(place: With, poll: MessageItem, options: readonly number[]): Promise<Sending>;
     /** Deletes a message for everybody. Its author and the admins of its group may do so. */
     delete(place: With, message: MessagePointer): Promise<Sending>;
+    /**
+     * Pins a message for everybody, or with `false` unpins it. In a group, the user needs the right to change its title. A conversation
+     * has at most 16 pins, and a further one takes the place of the oldest. Other devices get the notice `pin`.
+     */
+    pin(place: With, message: MessagePointer, on?: boolean): Promise<Sending>;
+    /** Returns the pins, the last one first. Show one only if the timeline has a message with that `seq` and id. */
+    pins(place: With): Promise<{
+        seq: number;
+        id: string;
+    }[]>;
     /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
     setTimer(place: With, seconds: number | null): Promise<Sending>;
     /** Opens a window on the timeline of a conversation. Close it when it is no longer shown. */
@@ -121,6 +138,20 @@ export declare class Iris {
     }): AsyncGenerator<SearchBatch, void>;
     /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
     mentions(place?: With): Promise<Hit[]>;
+    /** Returns up to 256 stored messages of a conversation that have a file: the newest, or those before a `seq`. */
+    gallery(place: With, { before, limit }?: {
+        before?: number | undefined;
+        limit?: number;
+    }): Promise<Gallery>;
+    /** Fetches and stores the next page of a conversation's history that the device lacks. */
+    fetchOlder(place: With): Promise<void>;
+    /**
+     * Writes a chat, or all of the user's data, as a ZIP file of JSON, HTML and files, which is not encrypted. It leaves out deleted content
+     * and messages under a chat's timer. It waits for a connection. At the end `destination` is closed, and after a failure aborted.
+     *
+     * @throws `no_room`, `file_unwritable`, `cancelled`, `restored` or `unknown_conversation`.
+     */
+    export(destination: WritableStream<Uint8Array>, options?: ExportOptions): Promise<ExportProgress>;
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     outbox(): Promise<Outgoing[]>;
     /**

@@ -6,6 +6,7 @@ import * as old from './deprecated.js';
 import { forgetDeviceName } from './device-name.js';
 import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
+import { runExport } from './export.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
 import { Remote } from './files/remote.js';
@@ -15,14 +16,16 @@ import { PAGE_ITEMS_MAX, WINDOW_ITEMS } from './limits.js';
 import { loadMachine } from './machine.js';
 import { Notices } from './notices.js';
 import { pointerOf } from './pointer.js';
+import { reactionsAfterVote } from './polls.js';
 import { onReturn } from './returns.js';
 import { Quiet } from './quiet-hours.js';
-import { mentions, search } from './search.js';
+import { gallery, mentions, search } from './search.js';
 import { administrators } from './reports.js';
 import { Sends } from './sends.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
 import { isSamePlace, Timeline } from './timeline.js';
+import { Organisation } from './organisation.js';
 import { Webhooks } from './webhooks.js';
 /** A device of a user. */
 export class Iris {
@@ -36,6 +39,8 @@ export class Iris {
     /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
     webhooks;
     quietHours;
+    /** The list of open groups, and the pictures of users and groups. */
+    organisation;
     /** News that needs no confirmation. Later releases add names. */
     notices = {
         /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -85,6 +90,7 @@ export class Iris {
         const send = options.fetch ?? ((url, request) => fetch(url, request));
         const remote = new Remote(options.url, options.fetch);
         this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
+        this.organisation = new Organisation(send, options.url, user, () => options.token());
         this.#tab = new Tab({
             ...options,
             isBackground: options.background === true,
@@ -211,9 +217,25 @@ export class Iris {
     async react(place, message, emoji) {
         return this.#sends.change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
     }
+    /** Votes for exactly these options of a poll, of which the first is 0. An empty list takes the vote back. Other reactions stay. */
+    async vote(place, poll, options) {
+        return this.react(place, poll, reactionsAfterVote(poll, this.user, options));
+    }
     /** Deletes a message for everybody. Its author and the admins of its group may do so. */
     async delete(place, message) {
         return this.#sends.change(place, { command: 'delete', message: pointerOf(message) });
+    }
+    /**
+     * Pins a message for everybody, or with `false` unpins it. In a group, the user needs the right to change its title. A conversation
+     * has at most 16 pins, and a further one takes the place of the oldest. Other devices get the notice `pin`.
+     */
+    async pin(place, message, on = true) {
+        // The type keeps the commands of release 0.3, which a program may have listed completely.
+        return this.#sends.change(place, { command: 'pin', message: pointerOf(message), on });
+    }
+    /** Returns the pins, the last one first. Show one only if the timeline has a message with that `seq` and id. */
+    async pins(place) {
+        return (await this.#commands.ask('pins', 'pins', placeOf(place))).items;
     }
     /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
     async setTimer(place, seconds) {
@@ -253,6 +275,23 @@ export class Iris {
     /** Returns the stored unread messages that mention the user or all members, in one conversation or in all: the newest 256, oldest first. */
     mentions(place) {
         return mentions(this.#call, place);
+    }
+    /** Returns up to 256 stored messages of a conversation that have a file: the newest, or those before a `seq`. */
+    gallery(place, { before, limit = PAGE_ITEMS_MAX } = {}) {
+        return gallery(this.#call, place, before, limit);
+    }
+    /** Fetches and stores the next page of a conversation's history that the device lacks. */
+    async fetchOlder(place) {
+        await this.#commands.ask('done', 'fetch_history', placeOf(place));
+    }
+    /**
+     * Writes a chat, or all of the user's data, as a ZIP file of JSON, HTML and files, which is not encrypted. It leaves out deleted content
+     * and messages under a chat's timer. It waits for a connection. At the end `destination` is closed, and after a failure aborted.
+     *
+     * @throws `no_room`, `file_unwritable`, `cancelled`, `restored` or `unknown_conversation`.
+     */
+    export(destination, options = {}) {
+        return runExport({ user: this.user, call: this.#call, files: this.files, closed: this.#closed.signal }, destination, options);
     }
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     async outbox() {

@@ -22,7 +22,10 @@ export interface MessageItem extends ItemHead {
     mentions: Array<string>;
     /** A piece mentions all members of the group. */
     mentions_all?: true;
+    /** All reactions, also the votes of a poll. */
     reactions: Array<Reaction>;
+    /** Set for a poll, whose question and numbered options are also the text. */
+    poll?: PollResult;
     reply_to?: Quote;
     file?: FileInfo;
     edited?: true;
@@ -106,6 +109,8 @@ export interface ItemHead {
     doubtful?: true;
     /** The time at which the item disappears. */
     expires_at?: number;
+    /** It disappears by the timer of its chat, and not only by the organisation's retention. */
+    timed?: true;
 }
 /** The blocks, styles, links and colours of a notice. Show it in place of the text, and show with each link where it leads. */
 export interface NoticeStructure {
@@ -151,6 +156,20 @@ export interface Piece {
     mentions_all?: true;
     /** The address to which `text` leads. Its scheme is `http`, `https`, `mailto` or `tel`. */
     link?: string;
+}
+/** A poll with its votes. */
+export interface PollResult {
+    question: string;
+    options: Array<PollOption>;
+    /** Each user may vote for several options. Otherwise only a user's lowest option counts. */
+    multiple: boolean;
+}
+/** An option of a poll, and the users whose votes for it count. */
+export interface PollOption {
+    text: string;
+    /** The reaction that votes for this option. */
+    emoji: string;
+    voters: Array<string>;
 }
 /** The message to which a reply refers, as the timeline has it now. */
 export interface Quote {
@@ -224,6 +243,8 @@ export type TimelinePage = With & {
     last_seq: number;
     /** The device lacks a part of what was asked for, and fetches it. A notice follows. */
     fetching: boolean;
+    /** Marks of doubt may be missing, and the device checks the items again. */
+    checking?: true;
     conversation: string;
 };
 export {};

@@ -21,6 +21,13 @@ export interface LaterAnswers {
         url?: string;
     };
     quiet_hours: QuietHours;
+    /** The pinned messages, the one that was pinned last first. */
+    pins: {
+        items: {
+            seq: number;
+            id: string;
+        }[];
+    };
 }
 /** The notices of the machine, by name. */
 export interface MachineNotices {
@@ -58,6 +65,11 @@ export interface MachineNotices {
     };
     timer: MessageChange & {
         seconds: number | null;
+    };
+    /** A message was pinned, or unpinned. `pins` tells which ones are pinned now. */
+    pin: MessageChange & {
+        message: MessageReference;
+        on: boolean;
     };
     /** A webhook has posted to a group. No `message` announces it, and only the timeline keeps it. */
     notice: WebhookNotice;

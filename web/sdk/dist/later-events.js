@@ -14,6 +14,7 @@ export const MACHINE_NOTICES = [
     'reaction',
     'deleted',
     'timer',
+    'pin',
     'notice',
     'webhook_added',
     'webhook_removed',

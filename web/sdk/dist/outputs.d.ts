@@ -1,5 +1,5 @@
 /** The outputs of the machine, and the content of the local database. */
-import type { Content, Durability, FileInfo, Refusal, Target, With } from './events.js';
+import type { Content, Durability, FileInfo, Poll, Refusal, Target, With } from './events.js';
 import type { MachineEvent, Outcome, SendReference } from './machine.js';
 import type { MessagePointer } from './pointer.js';
 /** Work for the TypeScript SDK, which has to carry out the outputs in their order. */
@@ -231,7 +231,9 @@ export interface Given {
     reply_to?: MessagePointer;
     forwarded?: boolean;
     file?: FileInfo;
+    poll?: Poll;
     message?: MessagePointer;
     emoji?: Array<string>;
     seconds?: number | null;
+    on?: boolean;
 }

@@ -3,23 +3,30 @@ import { placeOf } from './commands.js';
 import { PAGE_ITEMS_MAX } from './limits.js';
 import { wellFormed } from './text.js';
 export function search(call, text, place, limit) {
-    return batches(call, { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) });
+    return batches(call, 'search', { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) });
 }
 export async function mentions(call, place) {
     const hits = [];
-    for await (const batch of batches(call, { ...(place && placeOf(place)), limit: PAGE_ITEMS_MAX }))
+    for await (const batch of batches(call, 'mentions', { ...(place && placeOf(place)), limit: PAGE_ITEMS_MAX }))
         hits.push(...batch.hits);
     return hits.reverse();
 }
-/** Yields the answers to the command `search`, or without a text to `mentions`. */
-async function* batches(call, fields) {
+export async function gallery(call, place, before, limit) {
+    const found = { items: [], since: null };
+    for await (const { hits, since } of batches(call, 'gallery', { ...placeOf(place), before, limit })) {
+        found.items.push(...hits.map(({ item }) => item));
+        found.since = since;
+    }
+    return found;
+}
+async function* batches(call, command, fields) {
     const id = crypto.randomUUID();
     const seen = new Set();
     // A new leader begins the search again.
     const isNew = ({ conversation, item }) => seen.size < seen.add(`${conversation} ${item.key}`).size;
     try {
         for (let more = true; more;) {
-            for (const batch of await call('search', { id, fields })) {
+            for (const batch of await call('search', { id, command, fields })) {
                 more = batch.more;
                 yield { ...batch, hits: batch.hits.filter(isNew) };
             }

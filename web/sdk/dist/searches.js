@@ -8,8 +8,8 @@ export class Searches {
         this.#command = command;
     }
     /** Resolves with at least one batch of the search `id`, which begins with the first call. */
-    next(id, fields) {
-        const search = this.#searches.get(id) ?? this.#begin(id, fields);
+    next(id, command, fields) {
+        const search = this.#searches.get(id) ?? this.#begin(id, command, fields);
         if (search.batches.length > 0)
             return Promise.resolve(search.batches.splice(0));
         return new Promise((resolve, reject) => {
@@ -40,12 +40,12 @@ export class Searches {
             waiting?.reject(error);
         this.#searches.clear();
     }
-    #begin(id, fields) {
+    #begin(id, command, fields) {
         // A tab that was closed has not ended its search.
         const [oldest] = this.#searches.keys();
         if (oldest !== undefined && this.#searches.size >= SEARCHES_MAX)
             this.end(oldest);
-        const search = { query: this.#command('text' in fields ? { search: fields } : { mentions: fields }), batches: [] };
+        const search = { query: this.#command({ [command]: fields }), batches: [] };
         this.#searches.set(id, search);
         return search;
     }

@@ -1,13 +1,13 @@
 /** What applications see beside the events of `docs/reference/chat-json.md`. */
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption-events.js';
-import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Poll, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
 import type { MessagePointer } from './pointer.js';
 import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
 export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption-events.js';
 export type { EncryptionOptions } from './encryption.js';
-export type { Change, Content, Device, Durability, Entry, Failed, FileInfo, Flags, Group, Last, Marks, Member, Message, MessageReference, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
+export type { Change, Content, Device, Durability, Entry, Failed, FileInfo, Flags, Group, Last, Marks, Member, Message, MessageReference, Policy, Poll, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
 /** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
 type Send = Target & Content & {
     durability?: Durability;
@@ -16,6 +16,8 @@ type Send = Target & Content & {
     reply_to?: MessagePointer;
     /** Marks the message as one that passes on somebody's text or file. It needs encryption, and is no reply. */
     forwarded?: boolean;
+    /** Makes the message a poll, in place of a text. It needs encryption. */
+    poll?: Poll;
     /** Set by `Files.upload`. A file belongs to one message, so upload it again to forward it. */
     file?: FileInfo;
 };
@@ -27,7 +29,7 @@ export type Outgoing = Send & OldOutgoing & {
     /** The server has the message, which waits for another region. */
     queued: boolean;
     failed: Refusal | null;
-    /** Set unless it is a message. The next three fields, and `text`, are then those of this command. */
+    /** Set unless it is a message. The next three fields, and `text`, are then those of this command. A pin has `pin`, which this type lacks. */
     command?: 'edit' | 'react' | 'delete' | 'timer';
     message?: MessagePointer;
     emoji?: string[];

@@ -54,6 +54,12 @@ export interface CommandFields {
   group_describe: { group: string; description: string };
   group_role: { group: string; user: string; role: Role };
   group_policy: { group: string; policy: Policy | Policy[] };
+  group_open: { group: string };
+  group_close: { group: string };
+  group_share_history: { group: string };
+  group_join: { group: string };
+  group_askers: { group: string };
+  open_groups: Record<string, never>;
   roster: { group: string; limit?: number | undefined; after?: string | undefined };
   block: { user: string };
   unblock: { user: string };
@@ -105,6 +111,16 @@ export interface CommandFields {
   };
   delete: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; message: Pointer };
   timer: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined; seconds: number | null };
+  pin: {
+    conversation?: string | undefined;
+    with?: string | undefined;
+    group?: string | undefined;
+    message: Pointer;
+    on?: boolean | undefined;
+  };
+  pins: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined };
+  picture: { conversation?: string | undefined; with?: string | undefined; group?: string | undefined };
+  picture_set: { group?: string | undefined; jpeg: string | null };
   timeline: {
     conversation?: string | undefined;
     with?: string | undefined;

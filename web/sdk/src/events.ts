@@ -111,7 +111,11 @@ export interface Message extends Content, OldEntry {
 }
 
 /** Description of a group change: its kind, the user whom it concerns, and the new values. */
-export type Change = { user: string } & (
+export type Change = {
+  user: string;
+  /** `true` if the group is open to all colleagues after this change of its policy. */
+  open?: boolean;
+} & (
   | ({ change: 'created' | 'renamed'; name: string } & OldChange<'created' | 'renamed'>)
   | ({ change: 'invited' | 'added' | 'joined' | 'removed' } & OldChange<'invited' | 'added' | 'joined' | 'removed'>)
   | ({
@@ -261,6 +265,8 @@ export interface Group extends OldGroup {
   name: string;
   description: string;
   policy: Policy[];
+  /** `true` if every colleague may join the group, and read all of it. */
+  open?: boolean;
   created_at: number;
   members: number;
   invited: number;

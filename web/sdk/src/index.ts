@@ -56,3 +56,4 @@ export type * from './types.js';
 export { reportText, type AbuseReport } from './reports.js';
 export type { Webhooks } from './webhooks.js';
 export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';
+export type { OpenGroup, OpenGroups, Organisation } from './organisation.js';

@@ -50,6 +50,7 @@ import type {
   Target,
   With,
 } from './types.js';
+import { Organisation } from './organisation.js';
 import { Webhooks } from './webhooks.js';
 
 /** A device of a user. */
@@ -62,6 +63,8 @@ export class Iris {
   /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
   readonly webhooks: Webhooks;
   readonly quietHours: Quiet;
+  /** The list of open groups, and the pictures of users and groups. */
+  readonly organisation: Organisation;
   /** News that needs no confirmation. Later releases add names. */
   readonly notices = {
     /** Calls the handler for each notice of that name, until the returned function is called. */
@@ -124,6 +127,7 @@ export class Iris {
     const send = options.fetch ?? ((url: string, request: RequestInit) => fetch(url, request));
     const remote = new Remote(options.url, options.fetch);
     this.#administrators = async (leftOut) => administrators(send, options.url, await options.token(), leftOut);
+    this.organisation = new Organisation(send, options.url, user, () => options.token());
     this.#tab = new Tab({
       ...options,
       isBackground: options.background === true,
@@ -271,6 +275,20 @@ export class Iris {
   /** Deletes a message for everybody. Its author and the admins of its group may do so. */
   async delete(place: With, message: MessagePointer): Promise<Sending> {
     return this.#sends.change(place, { command: 'delete', message: pointerOf(message) });
+  }
+
+  /**
+   * Pins a message for everybody, or with `false` unpins it. In a group, the user needs the right to change its title. A conversation
+   * has at most 16 pins, and a further one takes the place of the oldest. Other devices get the notice `pin`.
+   */
+  async pin(place: With, message: MessagePointer, on = true): Promise<Sending> {
+    // The type keeps the commands of release 0.3, which a program may have listed completely.
+    return this.#sends.change(place, { command: 'pin' as never, message: pointerOf(message), on });
+  }
+
+  /** Returns the pins, the last one first. Show one only if the timeline has a message with that `seq` and id. */
+  async pins(place: With): Promise<{ seq: number; id: string }[]> {
+    return (await this.#commands.ask('pins', 'pins', placeOf(place))).items;
   }
 
   /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */

@@ -21,6 +21,8 @@ export interface LaterAnswers {
     url?: string;
   };
   quiet_hours: QuietHours;
+  /** The pinned messages, the one that was pinned last first. */
+  pins: { items: { seq: number, id: string }[] };
 }
 
 /** The notices of the machine, by name. */
@@ -50,6 +52,8 @@ export interface MachineNotices {
   reaction: MessageChange & { message: MessageReference; emoji: Array<string> };
   deleted: MessageChange & { message: MessageReference };
   timer: MessageChange & { seconds: number | null };
+  /** A message was pinned, or unpinned. `pins` tells which ones are pinned now. */
+  pin: MessageChange & { message: MessageReference; on: boolean };
   /** A webhook has posted to a group. No `message` announces it, and only the timeline keeps it. */
   notice: WebhookNotice;
   webhook_added: WebhookChange;
@@ -71,6 +75,7 @@ export const MACHINE_NOTICES: readonly (keyof MachineNotices)[] = [
   'reaction',
   'deleted',
   'timer',
+  'pin',
   'notice',
   'webhook_added',
   'webhook_removed',

@@ -157,4 +157,5 @@ export interface Given {
   message?: MessagePointer;
   emoji?: Array<string>;
   seconds?: number | null;
+  on?: boolean;
 }

@@ -71,7 +71,7 @@ export type Outgoing = Send & OldOutgoing & {
   /** The server has the message, which waits for another region. */
   queued: boolean;
   failed: Refusal | null;
-  /** Set unless it is a message. The next three fields, and `text`, are then those of this command. */
+  /** Set unless it is a message. The next three fields, and `text`, are then those of this command. A pin has `pin`, which this type lacks. */
   command?: 'edit' | 'react' | 'delete' | 'timer';
   message?: MessagePointer;
   emoji?: string[];

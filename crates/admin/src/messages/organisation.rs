@@ -13,6 +13,9 @@ pub enum OrganisationRequest {
     Ownerless { after: Option<String> },
     Members { group: String, after: Option<String> },
     SetOwner { group: String, user: String },
+    OpenGroups { after: Option<String> },
+    SetDefaultGroup { group: String, is_default: bool },
+    AddColleagues { group: String, after: Option<String> },
     Stranded { address: String, after: Option<String> },
 }
 

@@ -35,6 +35,8 @@ const TYPE_EDIT: u64 = 2;
 const TYPE_REACTION: u64 = 3;
 const TYPE_DELETION: u64 = 4;
 const TYPE_TIMER: u64 = 5;
+const TYPE_PIN: u64 = 6;
+const TYPE_UNPIN: u64 = 7;
 /// A type that no version will use.
 const TYPE_UNKNOWN: u64 = 0;
 
@@ -148,6 +150,10 @@ impl Content {
             Self::Deletion { target } => {
                 vec![(TYPE, Some(Value::Number(TYPE_DELETION))), (TARGET, Some(reference_value(target)))]
             }
+            Self::Pin { target, is_on } => vec![
+                (TYPE, Some(Value::Number(if *is_on { TYPE_PIN } else { TYPE_UNPIN }))),
+                (TARGET, Some(reference_value(target))),
+            ],
             Self::Timer { version, lifetime } => vec![
                 (TYPE, Some(Value::Number(TYPE_TIMER))),
                 (LIFETIME, number_value(*lifetime)),
@@ -362,6 +368,7 @@ fn read_content(bytes: &[u8], is_draft: bool) -> Result<Content, Malformed> {
             Content::Edit { target: target()?, version: version()?, text }
         }
         TYPE_REACTION => Content::Reaction { target: target()?, version: version()?, emoji: map.emoji()? },
+        kind @ (TYPE_PIN | TYPE_UNPIN) => Content::Pin { target: target()?, is_on: kind == TYPE_PIN },
         TYPE_DELETION => Content::Deletion { target: target()? },
         TYPE_TIMER => Content::Timer { version: version()?, lifetime: map.number(LIFETIME)? },
         _ => Content::Unknown { target: map.reference(TARGET, is_draft)?, text: map.text()? },

@@ -105,6 +105,14 @@ impl Draft {
         Self::new(Content::Deletion { target }).to_body()
     }
 
+    /// Returns the message that pins another one for everybody, or unpins it.
+    ///
+    /// # Errors
+    /// None so far.
+    pub fn pin(target: Reference, is_on: bool) -> Result<Body, ContentError> {
+        Self::new(Content::Pin { target, is_on }).to_body()
+    }
+
     /// Returns a new timer for disappearing messages. `None` turns it off. In a group, the user has to be an admin.
     ///
     /// # Errors

@@ -33,6 +33,8 @@ pub enum Content {
     Deletion { target: Reference },
     /// The lifetime of later messages, `None` if they stay.
     Timer { version: u64, lifetime: Option<u32> },
+    /// Pins a message for everybody, or ends that. The list of pins is the server's.
+    Pin { target: Reference, is_on: bool },
     /// A type of a later version. It is hidden if it has a target, and otherwise shows its text.
     Unknown { target: Option<Reference>, text: Option<String> },
 }
@@ -42,9 +44,10 @@ impl Content {
     #[must_use]
     pub const fn target(&self) -> Option<&Reference> {
         match self {
-            Self::Edit { target, .. } | Self::Reaction { target, .. } | Self::Deletion { target } => {
-                Some(target)
-            }
+            Self::Edit { target, .. }
+            | Self::Reaction { target, .. }
+            | Self::Deletion { target }
+            | Self::Pin { target, .. } => Some(target),
             Self::Unknown { target, .. } => target.as_ref(),
             Self::Message { .. } | Self::Timer { .. } => None,
         }
@@ -77,6 +80,7 @@ impl fmt::Debug for Content {
             Self::Reaction { .. } => "Reaction",
             Self::Deletion { .. } => "Deletion",
             Self::Timer { .. } => "Timer",
+            Self::Pin { .. } => "Pin",
             Self::Unknown { .. } => "Unknown",
         };
         f.debug_struct(name).field("target", &self.target()).finish_non_exhaustive()

@@ -138,7 +138,7 @@ pub fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
         Content::Message { text, .. } | Content::Edit { text, .. } => text.clone(),
         Content::Unknown { text, .. } => text.clone().unwrap_or_default(),
         Content::Reaction { emoji, .. } => emoji.concat(),
-        Content::Deletion { .. } | Content::Timer { .. } => String::new(),
+        Content::Deletion { .. } | Content::Timer { .. } | Content::Pin { .. } => String::new(),
     };
     let kind = match body.kind() {
         BodyKind::DOUBTFUL_CONTENT | BodyKind::DOUBTFUL_TEXT => BodyKind::DOUBTFUL_TEXT,

@@ -10,7 +10,7 @@ use iris_client::{
 };
 use iris_client_core::{ClientCore, ClientEvent, Query};
 use iris_client_json::{
-    BadCommand, Command, CommandError, Dispatched, HookCommand, Place, dispatch, reference_bytes,
+    BadCommand, Command, CommandError, Dispatched, ErrorEvent, HookCommand, Place, dispatch, reference_bytes,
 };
 use iris_types::ErrorCode;
 use iris_types::limits::{CLIENT_WINDOW, QUERIES_MAX};
@@ -21,6 +21,7 @@ use crate::error::Result;
 use crate::exports::{self, Running};
 use crate::files::{self, Download};
 use crate::history::History;
+use crate::organisation::Call;
 use crate::{Output, tally};
 
 /// A command that waits for the list of conversations.
@@ -77,6 +78,15 @@ impl<O: Output> Script<O> {
                 return self.look_up_file(place, message, rest, reference).await;
             }
             Command::Export { place, rest } => return self.export(place, rest, reference).await,
+            Command::OpenGroups => self.call(Call::OpenGroups, reference)?,
+            Command::Picture(place) => match self.target_of(place).await? {
+                Some(of) => self.call(Call::Picture(of), reference)?,
+                None => return Ok(Attempt::UnknownConversation),
+            },
+            Command::SetPicture { group, jpeg } => match Call::set_picture(group, jpeg.as_deref()) {
+                Ok(call) => self.call(call, reference)?,
+                Err(bad) => self.writer.error(bad, reference.as_ref())?,
+            },
             Command::Cancel(number) => {
                 self.client.cancel_transfer(number.into()).await?;
                 self.writer.done(reference.as_ref())?;
@@ -199,6 +209,25 @@ impl<O: Output> Script<O> {
             Place::Target(target) => Some(target),
             Place::Conversation(conversation) => self.client.target(conversation).await?,
         })
+    }
+
+    fn call(&mut self, call: Call, reference: Option<Value>) -> Result<()> {
+        if self.calls.is_full() {
+            return self.writer.error(QueryError::TooMany, reference.as_ref());
+        }
+        self.calls.start(&self.client, call, reference);
+        Ok(())
+    }
+
+    pub(super) fn call_ended(
+        &mut self,
+        answer: Result<(&str, Value), ErrorEvent>,
+        reference: Option<Value>,
+    ) -> Result<()> {
+        match answer {
+            Ok((name, fields)) => self.writer.own_event(name, fields, reference),
+            Err(error) => self.writer.error(error, reference.as_ref()),
+        }
     }
 
     /// Starts an export. `rest` has the fields that say where it goes.

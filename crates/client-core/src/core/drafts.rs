@@ -4,8 +4,8 @@ use std::task::Poll;
 
 use iris_types::limits::{EDITS_MAX, REMOVES_MAX};
 use iris_types::{
-    Attributes, Body, BodyKind, ConversationId, ErrorCode, Refusal, RemovedMessage, Seq, Target, Timer,
-    UserId,
+    Attributes, Body, BodyKind, ConversationId, ErrorCode, Pin, PinChange, Refusal, RemovedMessage, Seq,
+    Target, Timer, UserId,
 };
 
 use crate::{
@@ -153,7 +153,7 @@ impl ClientCore {
         Ok(Draft { attributes: Some(attributes), ..draft }.to_body()?)
     }
 
-    /// Gives an edit, a reaction or a deletion its final target and its version. Returns its attributes.
+    /// Gives an edit, a reaction, a pin or a deletion its final target and its version. Returns its attributes.
     fn complete_relation(
         &mut self,
         content: &mut Content,
@@ -180,6 +180,11 @@ impl ClientCore {
                     removed.take(REMOVES_MAX).map(|(seq, id)| RemovedMessage::new(seq, id)).collect();
                 // It has to last, because it explains the stubs.
                 attributes.expires_at = None;
+            }
+            Content::Pin { .. } if !self.has_format_3 => return Err(ContentError::OldServer.into()),
+            Content::Pin { target, is_on } if !facts.is_deleted => {
+                *target = resolved;
+                attributes.pin = Some(PinChange::new(Pin::new(facts.seq, name.id), *is_on));
             }
             _ if facts.is_deleted || facts.is_notice => return Err(ContentError::UnknownMessage.into()),
             Content::Edit { .. } if name.from != self.config.user => {

@@ -117,6 +117,9 @@ impl PendingQuery {
             (QueryKind::Plain(_), Answer::QuietHours(hours, at)) => {
                 last(ClientEvent::QuietHours { query, hours, at })
             }
+            (QueryKind::Plain(iris_types::request::Request::ReadPins(with)), Answer::Pins(pins)) => {
+                last(ClientEvent::Pins { query, with: with.clone(), items: pins.items })
+            }
             (QueryKind::Plain(_), Answer::Presence(items)) => last(ClientEvent::Presences { query, items }),
             (QueryKind::IdempotentChange { change: IdempotentChange::Create(_), .. }, Answer::Sent(sent)) => {
                 last(ClientEvent::GroupCreated { query, group: sent.conversation })

@@ -29,6 +29,14 @@ impl QueryKind {
                 after: query.after,
                 limit: all(query.limit).min(GROUP_ROSTER_MAX as u64),
                 items: Vec::new(),
+                only_askers: false,
+            },
+            Query::Askers(group) => Self::Roster {
+                group,
+                after: None,
+                limit: GROUP_ROSTER_MAX as u64,
+                items: Vec::new(),
+                only_askers: true,
             },
             Query::Receipts { target, seq } => {
                 let page =
@@ -64,10 +72,11 @@ impl QueryKind {
                     Request::ListConversations(page)
                 }
             }
-            Self::Roster { group, after, limit, items } => {
+            Self::Roster { group, after, limit, items, only_askers } => {
                 let after = items.last().map(|item| item.user.clone()).or_else(|| after.clone());
                 let limit = page_limit(*limit, items.len());
-                Request::ReadRoster(ReadRoster { group: *group, after, limit })
+                let page = ReadRoster { group: *group, after, limit };
+                if *only_askers { Request::ListAskers(page) } else { Request::ReadRoster(page) }
             }
             Self::Receipts { target, seq, page } => {
                 let after = page.recipients.last().map(|(user, _)| user.clone());

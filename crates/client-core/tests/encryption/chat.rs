@@ -3,7 +3,9 @@
 use std::num::NonZeroU64;
 
 use bytes::Bytes;
-use iris_client_core::{ClientEvent, EncryptionEvent, HistoryQuery, NewGroup, NewMessage, Query, WaitReason};
+use iris_client_core::{
+    ClientEvent, EncryptionEvent, EncryptionQuery, HistoryQuery, NewGroup, NewMessage, Query, WaitReason,
+};
 use iris_protocol::Versions;
 use iris_types::keys::KeyEventKind;
 use iris_types::request::{HistoryFrom, SendMessage};
@@ -34,6 +36,18 @@ pub(crate) fn approved(world: &mut World, by: usize, name: &str) -> usize {
     let new = add(world, &user, name);
     world.approve(by, new);
     world.drain();
+    new
+}
+
+/// Lets the user of the device `lost` begin anew on another one, and returns that.
+pub(crate) fn start_over(world: &mut World, lost: usize) -> usize {
+    world.turn_off(lost);
+    world.pass_ms(1_000);
+    let name = world.devices[lost].user.to_string();
+    let new = add(world, &name, &format!("new{}", world.devices.len()));
+    world.code(new);
+    world.carry_out(new, EncryptionQuery::ResetIdentity);
+    world.calm();
     new
 }
 

@@ -26,6 +26,7 @@ mod invitations;
 mod journal;
 mod missing_keys;
 mod old_releases;
+mod open_groups;
 mod prekeys;
 mod races;
 mod random;

@@ -3,8 +3,8 @@
 use iris_client_core::{Draft, FileSealer, Item, Reference, TimelineNotice, TimelineQuery};
 use iris_types::{Seq, Target};
 
-use super::new_identities::start_over;
 use super::{ask, lines, notices};
+use crate::encryption::chat::start_over;
 use crate::encryption::chat::{approved, to};
 use crate::encryption::content::{ALICE, BOB, send, world_with_timelines, write};
 use crate::encryption::removal::lose;

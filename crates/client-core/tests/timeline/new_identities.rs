@@ -9,6 +9,7 @@ use iris_types::{Attributes, ConversationId, GroupChange, Policy, Target};
 
 use super::{lines, whole_page};
 use crate::encryption::account::{add, failure};
+use crate::encryption::chat::start_over;
 use crate::encryption::chat::{approved, assert_quiet, change, create_group, direct, history, say, to};
 use crate::encryption::content::{ALICE, BOB, changes, crafted, send, world_with_timelines, write};
 use crate::encryption::removal::lose;
@@ -16,18 +17,6 @@ use crate::world::{World, user};
 
 const CLOSED: &str = "(closed)";
 const OPEN: Policy = Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY);
-
-/// Lets the user of the device `lost` begin anew on another one, and returns that.
-pub(super) fn start_over(world: &mut World, lost: usize) -> usize {
-    world.turn_off(lost);
-    world.pass_ms(1_000);
-    let name = world.devices[lost].user.to_string();
-    let new = add(world, &name, &format!("new{}", world.devices.len()));
-    world.code(new);
-    world.carry_out(new, EncryptionQuery::ResetIdentity);
-    world.calm();
-    new
-}
 
 /// Adds a device so much later that it does not follow the key events so far.
 fn approved_later(world: &mut World, by: usize, with: &Target) -> usize {

@@ -3,8 +3,8 @@
 use iris_client_core::{Anchor, Content, ContentError, Doubt, Draft, MessageItem, Outcome, Poll, Reference};
 use iris_types::{Attributes, Policy, Target};
 
-use super::new_identities::start_over;
 use super::{lines, whole_page};
+use crate::encryption::chat::start_over;
 use crate::encryption::chat::{approved, assert_quiet, create_group, to};
 use crate::encryption::content::{ALICE, BOB, crafted, details, send, world_with_timelines, write};
 use crate::encryption::removal::lose;

@@ -1,6 +1,6 @@
 //! Groups of the simple server. Every member may change everything.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::limits::ID_AHEAD_MS_MAX;
 use iris_types::request::{Answer, ReadRoster, Sent};
@@ -16,10 +16,12 @@ use super::{Pushes, Server};
 pub(crate) struct Group {
     pub(crate) title: GroupTitle,
     description: GroupDescription,
-    policy: Policy,
+    pub(crate) policy: Policy,
     created_at: Timestamp,
     /// Role of each member and `seq` of the change that made it so. The role of an invited user is `None`.
     roster: BTreeMap<UserId, (Option<Role>, Seq)>,
+    /// The invited users who have asked to join.
+    askers: BTreeSet<UserId>,
     /// Answers to earlier changes, by the ids of the requests.
     known: BTreeMap<(UserId, MessageId), Answer>,
 }
@@ -85,7 +87,15 @@ impl Server {
         }
         let roster = BTreeMap::from([(user.clone(), (Some(Role::Owner), Seq(1)))]);
         let (created_at, known) = (self.now, BTreeMap::new());
-        let made = Group { title: title.clone(), description, policy, created_at, roster, known };
+        let made = Group {
+            title: title.clone(),
+            description,
+            policy,
+            created_at,
+            roster,
+            askers: BTreeSet::new(),
+            known,
+        };
         self.groups.insert(group, made);
         let answer = self.commit_change(user, group, id, &Change::Created(title), &[], pushes);
         for member in members {
@@ -109,12 +119,27 @@ impl Server {
             return answer.clone();
         }
         let role_of = |user: &UserId| known.roster.get(user).map(|(role, _)| *role);
-        if role_of(user).is_none() {
+        let before = known.policy;
+        if role_of(user).is_none() && !(change == GroupChange::Join && before.is_open()) {
             return self.refused(ErrorCode::NotMember);
         }
+        let shares_history = change == GroupChange::ShareHistory;
         let (told, also) = match change {
             GroupChange::Invite(who) if role_of(&who).is_some() => return Answer::Done,
-            GroupChange::Add(who) if role_of(&who).is_some() => return Answer::Done,
+            GroupChange::Add(who) if role_of(&who).is_some() && !known.askers.contains(&who) => {
+                return Answer::Done;
+            }
+            GroupChange::Join if role_of(user).is_some() => return Answer::Done,
+            GroupChange::Accept if known.askers.contains(user) => return self.refused(ErrorCode::NotAllowed),
+            GroupChange::LetIn { .. } if !before.is_open() => return self.refused(ErrorCode::NotAllowed),
+            GroupChange::LetIn { user: who, asked } if known.roster.get(&who) != Some(&(None, asked)) => {
+                return Answer::Done;
+            }
+            GroupChange::Join => {
+                self.set_role(group, user, Some(None));
+                self.groups.entry(group).and_modify(|group| _ = group.askers.insert(user.clone()));
+                (Change::Invited(user.clone()), vec![])
+            }
             GroupChange::Remove(who) if role_of(&who).is_none() && self.has_left(group, &who) => {
                 return Answer::Done;
             }
@@ -126,7 +151,7 @@ impl Server {
                 self.set_role(group, &who, Some(None));
                 (Change::Invited(who.clone()), vec![who])
             }
-            GroupChange::Add(who) => {
+            GroupChange::Add(who) | GroupChange::LetIn { user: who, .. } => {
                 self.set_role(group, &who, Some(Some(Role::Member)));
                 (Change::Added(who), vec![])
             }
@@ -151,14 +176,29 @@ impl Server {
                 self.set_role(group, &who, Some(Some(role)));
                 (Change::Role(role, who), vec![])
             }
-            GroupChange::SetPolicy(policy) => {
-                self.groups.entry(group).and_modify(|group| group.policy = policy);
-                (Change::Policy(policy), vec![])
-            }
+            GroupChange::SetPolicy(policy) => (
+                Change::Policy(policy.with_openness(before.is_open() && policy.allows(Policy::OPEN_HISTORY))),
+                vec![],
+            ),
+            GroupChange::SetOpen(is_open) => (Change::Policy(before.with_openness(is_open)), vec![]),
+            GroupChange::ShareHistory => (Change::Policy(before.with(Policy::OPEN_HISTORY)), vec![]),
         };
         let answer = self.commit_change(user, group, id, &told, &also, pushes);
-        self.membership_changed(group, user, &told);
+        match told {
+            Change::Policy(policy) => {
+                self.set_policy(group, policy);
+                if shares_history || policy.is_open() != before.is_open() {
+                    self.membership_changed(group, user, &told);
+                }
+            }
+            _ => self.membership_changed(group, user, &told),
+        }
         answer
+    }
+
+    /// Changes a policy, and tells nobody.
+    pub(crate) fn set_policy(&mut self, group: ConversationId, policy: Policy) {
+        self.groups.entry(group).and_modify(|group| group.policy = policy);
     }
 
     pub(super) fn group_summary(&self, user: &UserId, group: ConversationId) -> Answer {
@@ -178,12 +218,12 @@ impl Server {
         })
     }
 
-    pub(super) fn roster(&self, user: &UserId, read: &ReadRoster) -> Answer {
-        let roster = self.groups.get(&read.group).map(|group| &group.roster);
-        let Some(roster) = roster.filter(|roster| roster.contains_key(user)) else {
+    pub(super) fn roster(&self, user: &UserId, read: &ReadRoster, only_askers: bool) -> Answer {
+        let Some(group) = self.groups.get(&read.group).filter(|group| group.roster.contains_key(user)) else {
             return self.refused(ErrorCode::NotMember);
         };
-        let behind = roster.iter().filter(|(user, _)| read.after.as_ref().is_none_or(|after| *user > after));
+        let listed = group.roster.iter().filter(|(user, _)| !only_askers || group.askers.contains(*user));
+        let behind = listed.filter(|(user, _)| read.after.as_ref().is_none_or(|after| *user > after));
         let item = |(user, (role, since)): (&UserId, &(Option<Role>, Seq))| RosterItem {
             user: user.clone(),
             role: *role,
@@ -199,6 +239,7 @@ impl Server {
     pub(crate) fn set_role(&mut self, group: ConversationId, user: &UserId, role: Option<Option<Role>>) {
         let seq = Seq(self.history.get(&group).map_or(0, |all| all.len() as u64) + 1);
         let Some(group) = self.groups.get_mut(&group) else { return };
+        group.askers.remove(user);
         match role {
             Some(role) => drop(group.roster.insert(user.clone(), (role, seq))),
             None => drop(group.roster.remove(user)),

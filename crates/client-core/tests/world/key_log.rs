@@ -68,7 +68,7 @@ impl Server {
     pub(super) fn membership_changed(&mut self, group: ConversationId, author: &UserId, change: &Change) {
         let former = match change {
             _ if self.key_log(group).hides_changes => return,
-            Change::Added(_) | Change::Joined => None,
+            Change::Added(_) | Change::Joined | Change::Policy(_) => None,
             Change::Removed(user) => Some(user),
             Change::Left(_) => Some(author),
             _ => return,

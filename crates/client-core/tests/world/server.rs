@@ -177,7 +177,8 @@ impl Server {
             Request::CreateGroup(create) => self.create_group(user, create, &mut pushes),
             Request::ChangeGroup(change) => self.change_group(user, change, &mut pushes),
             Request::ReadGroup { group } => self.group_summary(user, group),
-            Request::ReadRoster(read) => self.roster(user, &read),
+            Request::ReadRoster(read) => self.roster(user, &read, false),
+            Request::ListAskers(read) => self.roster(user, &read, true),
             standing => self.stand(user, standing, &mut pushes),
         };
         (Some(answer), pushes)

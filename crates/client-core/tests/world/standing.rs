@@ -61,6 +61,9 @@ impl Server {
                 self.append(user, item, pushes);
                 Answer::Done
             }
+            Request::ReadPins(with) => {
+                Answer::Pins(iris_types::Pins { conversation: with.conversation(user), items: Vec::new() })
+            }
             Request::ReadQuietHours => Answer::QuietHours(Box::default(), self.now),
             Request::ChangeQuietHours(change) => {
                 Answer::QuietHours(Box::new(iris_types::QuietHours::default().changed(*change)), self.now)

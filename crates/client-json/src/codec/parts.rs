@@ -23,13 +23,17 @@ pub(crate) fn change_fields(by: &UserId, change: &Change) -> ChangeFields {
         description: None,
         role: None,
         policy: None,
+        open: false,
         owner: None,
     };
     match change {
         Change::Created(title) | Change::Renamed(title) => fields.name = Some(title.as_str().to_owned()),
         Change::Described(description) => fields.description = Some(description.as_str().to_owned()),
         Change::Role(role, _) => fields.role = Some(role.name().to_owned()),
-        Change::Policy(policy) => fields.policy = Some(policy_names(*policy)),
+        Change::Policy(policy) => {
+            fields.policy = Some(policy_names(*policy));
+            fields.open = policy.is_open();
+        }
         Change::Left(owner) => fields.owner = owner.as_ref().map(ToString::to_string),
         Change::Invited(_) | Change::Added(_) | Change::Joined | Change::Removed(_) => {}
     }
@@ -148,6 +152,7 @@ impl From<&GroupSummary> for event::Group {
             name: group.title.as_str().to_owned(),
             description: group.description.as_str().to_owned(),
             policy: policy_names(group.policy),
+            open: group.policy.is_open(),
             created_at: group.created_at.0,
             members: group.members,
             invited: group.invited,

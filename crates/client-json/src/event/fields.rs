@@ -198,6 +198,10 @@ pub struct ChangeFields {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional, type = "Policy[]"))]
     pub policy: Option<Vec<String>>,
+    /// `true` if the group is open to all colleagues after this change of its policy.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub open: bool,
     /// New owner of the group, if the previous owner has left.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub owner: Option<String>,
@@ -347,6 +351,10 @@ pub struct Group {
     pub description: String,
     #[cfg_attr(test, ts(type = "Policy[]"))]
     pub policy: Vec<String>,
+    /// `true` if every colleague may join the group, and read all of it.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub open: bool,
     pub created_at: u64,
     pub members: u32,
     pub invited: u32,

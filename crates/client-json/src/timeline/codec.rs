@@ -62,6 +62,7 @@ impl EventCodec {
                 Event::Reaction { change, message: target.into(), emoji: emoji.clone() }
             }
             Content::Deletion { target, .. } => Event::Deleted { change, message: target.into() },
+            Content::Pin { target, is_on } => Event::Pin { change, message: target.into(), on: *is_on },
             Content::Timer { lifetime, .. } => Event::Timer { change, seconds: *lifetime },
             _ => return None,
         })

@@ -51,6 +51,17 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let body = Draft::timer(fields.required("seconds")?)?;
             fields.compose(body)
         },
+        "pin" => |fields| {
+            let body = Draft::pin(fields.message()?, fields.optional("on")?.unwrap_or(true))?;
+            fields.compose(body)
+        },
+        "pins" => |fields| Ok(Command::Pins(fields.place()?)),
+        "open_groups" => |_| Ok(Command::OpenGroups),
+        "picture" => |fields| Ok(Command::Picture(fields.place()?)),
+        "picture_set" => |fields| {
+            let group = fields.optional::<String>("group")?.map(|text| id("group", &text)).transpose()?;
+            Ok(Command::SetPicture { group, jpeg: fields.required("jpeg")? })
+        },
         "timeline" => |fields| {
             Ok(Command::Timeline { place: fields.place()?, at: fields.anchor()?, limit: fields.limit()? })
         },

@@ -33,6 +33,8 @@ pub(crate) struct Given {
     emoji: Option<Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     seconds: Option<Option<u32>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    on: Option<bool>,
 }
 
 /// Returns the [`Given`] that makes this content, `None` for other bodies.
@@ -59,6 +61,10 @@ pub(crate) fn given(body: &Body) -> Option<Value> {
             given.emoji = Some(emoji);
         }
         Content::Deletion { .. } => given.command = Some("delete"),
+        Content::Pin { is_on, .. } => {
+            given.command = Some("pin");
+            given.on = Some(is_on);
+        }
         Content::Timer { lifetime, .. } => {
             given.command = Some("timer");
             given.seconds = Some(lifetime);

@@ -28,6 +28,16 @@ enum ReadByField {
     Timer {
         seconds: Option<u32>,
     },
+    Pin {
+        message: Pointer,
+        #[ts(optional)]
+        on: Option<bool>,
+    },
+    PictureSet {
+        #[ts(optional)]
+        group: Option<String>,
+        jpeg: Option<String>,
+    },
     Timeline {
         #[ts(optional)]
         before: Option<String>,
@@ -79,8 +89,10 @@ enum ReadByField {
 }
 
 /// Those of [`ReadByField`] that also have the fields which name a conversation.
-const WITH_PLACE: &[&str] =
-    &["edit", "react", "delete", "timer", "timeline", "search", "mentions", "gallery", "download", "export"];
+const WITH_PLACE: &[&str] = &[
+    "edit", "react", "delete", "timer", "pin", "timeline", "search", "mentions", "gallery", "download",
+    "export",
+];
 
 pub(super) fn declaration() -> String {
     let commands = String::from_iter(NAMES.map(|name| format!("{name}: unknown,")));
@@ -111,7 +123,14 @@ fn fields_of(command: &str) -> Object {
         "flag" => Object::of::<fields::Flag>(),
         "typing" | "allow_plain" => Object::of::<fields::Switch>(),
         "group_create" => Object::of::<fields::GroupCreate>(),
-        "group" | "group_accept" | "group_leave" => Object::of::<fields::Group>(),
+        "group"
+        | "group_accept"
+        | "group_leave"
+        | "group_open"
+        | "group_close"
+        | "group_share_history"
+        | "group_join"
+        | "group_askers" => Object::of::<fields::Group>(),
         "group_invite" | "group_add" | "group_remove" | "group_admit" => Object::of::<fields::GroupUser>(),
         "group_rename" => Object::of::<fields::GroupRename>(),
         "group_describe" => Object::of::<fields::GroupDescribe>(),
@@ -133,9 +152,9 @@ fn fields_of(command: &str) -> Object {
         "contact_compared" => Object::of::<encryption::Compared>(),
         "agree" => Object::of::<encryption::Agree>(),
         "strict" => Object::of::<encryption::Strict>(),
-        "conversation_encryption" | "fetch_history" => Object::of::<Conversation>(),
+        "conversation_encryption" | "fetch_history" | "pins" | "picture" => Object::of::<Conversation>(),
         "devices" | "blocked" | "losses" | "encryption" | "device_keys" | "approval_request"
-        | "identity_reset" | "chats" | "quit" => Object::default(),
+        | "identity_reset" | "chats" | "open_groups" | "quit" => Object::default(),
         _ if WITH_PLACE.contains(&command) => {
             let mut fields = Object::of::<Conversation>();
             fields.fields.extend(read_by_field(command).fields);
@@ -155,6 +174,7 @@ fn sample(command: &str, field: &str) -> Value {
         "before" if command == "gallery" => json!(1),
         "message" => json!({"outbox_number": 1}),
         "emoji" => json!([]),
+        "on" => json!(false),
         "seconds" => json!(3_600),
         "limit" | "transfer" => json!(1),
         "group" => json!("01".repeat(16)),

@@ -49,7 +49,8 @@ const RELEASED_ENCRYPTION_EVENTS: &[&str] = &[
 const RELEASED_ENCRYPTION_ANSWERS: &[&str] =
     &["encryption", "device_keys", "recovery_key", "contact", "conversation_encryption"];
 /// Further events that only answer a command. This list can grow.
-const LATER_ANSWERS: &[&str] = &["strict", "losses", "timeline", "found", "chats", "webhooks", "quiet_hours"];
+const LATER_ANSWERS: &[&str] =
+    &["strict", "losses", "timeline", "found", "chats", "webhooks", "quiet_hours", "pins"];
 
 /// Returns the events of `JsonEvents`, without those about encryption.
 pub(super) fn released() -> Object {

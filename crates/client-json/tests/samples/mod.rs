@@ -57,6 +57,7 @@ fn changes() -> Vec<Change> {
         Change::Described(GroupDescription::new("What it is for").unwrap()),
         Change::Role(Role::Admin, user("bob")),
         Change::Policy(Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY)),
+        Change::Policy(Policy::default().with_openness(true)),
     ]
 }
 
@@ -174,7 +175,7 @@ fn answers() -> Vec<ClientEvent> {
                 group,
                 title: title(),
                 description: GroupDescription::new("").unwrap(),
-                policy: Policy::MEMBERS_INVITE,
+                policy: Policy::MEMBERS_INVITE.with_openness(true),
                 created_at: AT,
                 members: 3,
                 invited: 1,

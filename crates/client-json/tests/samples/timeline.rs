@@ -98,6 +98,7 @@ pub(crate) fn changes_and_answers() -> Vec<ClientEvent> {
             Content::Reaction { target: target(), version: 1, emoji: vec!["👍".to_owned()] },
             Content::Deletion { target: target() },
             Content::Timer { version: 1, lifetime: None },
+            Content::Pin { target: target(), is_on: true },
         ];
         events.extend(changes.map(|content| ClientEvent::Changed {
             with: with.clone(),

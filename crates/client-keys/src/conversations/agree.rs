@@ -12,6 +12,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{ErrorCode, KeyEventNumber, Target, UserId};
 
 use super::halt::{Halt, Step};
+use super::state::opening::is_marker;
 use super::state::roster::GroupQuery;
 use super::state::writing::Agreement;
 use super::state::{Conversation, Work};
@@ -34,9 +35,11 @@ impl Conversation {
             let Some(change) = of_user.last_mut() else { continue }; // No chunk is empty.
             let is_member =
                 !self.record.departed.contains(&change.user) && !self.record.departed.contains(w.me);
-            change.is_past_closed = floors.has_lost(&change.user);
-            change.can_agree = is_member && floors.offer(w.me, &change.user).is_some();
-            change.added = floors.heirs(&change.user).cloned().collect();
+            // A new identity reads an open group without an agreement.
+            let is_closed = self.open_from().is_none();
+            change.is_past_closed = is_closed && floors.has_lost(&change.user);
+            change.can_agree = is_closed && is_member && floors.offer(w.me, &change.user).is_some();
+            change.added = floors.heirs(&change.user).filter(|user| !is_marker(user)).cloned().collect();
             change.undelivered_after =
                 self.floors.undelivered.get(&change.user).copied().filter(|seq| *seq < change.after);
             change.agreed_by = floors.agreed_by(&change.user).cloned();
@@ -115,7 +118,7 @@ impl Conversation {
         }
         let known = found.iter().filter(|(_, root)| self.known_roots.has(root) && !self.has_followed(root));
         let unproven: BTreeMap<_, _> = known.map(|(number, root)| (*number, root.clone())).collect();
-        let granted = self.check_grants(w, (user.clone(), mark), unproven)?.granted;
+        let granted = self.check_grants(w, Some((user.clone(), mark)), unproven)?.granted;
         self.reading.grants = None;
         let roots = std::mem::take(found).into_values().rev();
         let is_granted = |root: &RootKey| self.has_followed(root) || granted.contains(&root.key_event());

@@ -250,6 +250,7 @@ impl Conversation {
         }
         let key = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?.key.member().key;
         let ranges = match (index.welcome(&key), index.commit()) {
+            (Some(_), _) if self.is_used_welcome(w, event) => return Ok(None),
             (Some(welcome), _) => [welcome, index.tree()],
             // MLS cannot process a Commit of the own leaf. It is from a copy of this device, or from before its restore.
             (None, Some(commit)) if self.group.is_some() && signed.header.signer().key != key => {
@@ -293,6 +294,15 @@ impl Conversation {
         Ok(epoch)
     }
 
+    /// Returns `true` if a restore has brought back a Welcome that this device has used. The signed prekey would open it again,
+    /// and so bring back the sender keys of messages that were shown. A key backup has those anyway.
+    fn is_used_welcome(&self, w: &Work<'_>, event: &KeyEvent) -> bool {
+        !w.users.config().key_backup
+            && self.record.must_re_key
+            && event.at <= self.record.re_keyed_at
+            && self.trusted.as_ref().is_some_and(|trusted| event.number <= trusted.last)
+    }
+
     /// Makes the admissions of a valid key event the current ones.
     fn adopt(&mut self, w: &mut Work<'_>, Signed { event, header, admissions }: Signed<'_>) {
         // The missing entries may remove a lost device.
@@ -305,6 +315,20 @@ impl Conversation {
         self.carry_departures(w, header.signer(), &admissions);
         self.carry_trust(w, event.number, header.signer(), &admissions);
         self.carry_signed(event, &admissions);
+        if self.own_event.as_ref().is_some_and(|own| own.is(event)) {
+            self.marker_signed(&admissions);
+        } else {
+            self.marker_seen(&admissions);
+            self.yield_turn(w, &admissions);
+        }
+        // A roster from before this key event would have the next one close the history again.
+        if self
+            .admissions
+            .as_ref()
+            .is_some_and(|it| it.history_from.is_none() && admissions.history_from.is_some())
+        {
+            self.roster.forget();
+        }
         let before = self.admissions.take();
         let mark = before.as_ref().and_then(|before| before.users.get(&event.author)?.list);
         w.users.expect_identity(&event.author, mark, &mut w.cx);
@@ -326,6 +350,9 @@ impl Conversation {
     pub(super) fn entitled_from(&self, w: &Work<'_>) -> Option<KeyEventNumber> {
         let admissions = self.admissions.as_ref()?;
         let own = admissions.users.get(w.me).filter(|_| !self.record.departed.contains(w.me))?;
+        if let Some(from) = self.open_from() {
+            return Some(from.min(own.since.unwrap_or(from)));
+        }
         let is_same = !own.has_other_identity(w.users.own().map(|own| ListMark::of(own.list)));
         let since = own.since.or(admissions.history_from).filter(|_| is_same)?;
         Some(self.floors.reach(w.me, since))

@@ -76,7 +76,10 @@ impl Conversation {
             let is_held =
                 matches!(self.target, Target::Group(_)) && invitation.is_some_and(|it| it.is_held_by_server);
             let from = self.granted_from(&floors, key.user(), terms).filter(|_| !is_held);
-            let earlier = from.map(|from| self.history_box(key.user(), from)).unwrap_or_default();
+            let mut earlier = from.map(|from| self.history_box(key.user(), from)).unwrap_or_default();
+            if earlier.is_empty() && !is_held {
+                earlier = self.handed_over(key.user(), next);
+            }
             let is_first = earlier.is_empty() && self.is_first_box(w, key);
             if is_first || is_for_all || !earlier.is_empty() {
                 planned.push((PlannedBox { key: key.clone(), earlier }, from.filter(|_| is_first)));
@@ -134,7 +137,7 @@ impl Conversation {
     }
 
     /// Returns `true` if the current admissions are from before the user became a member, or from before this key.
-    fn is_first_box(&self, w: &Work<'_>, key: &UserKey) -> bool {
+    pub(super) fn is_first_box(&self, w: &Work<'_>, key: &UserKey) -> bool {
         let terms = self.admissions.as_ref().and_then(|admissions| admissions.users.get(key.user()));
         let mark = terms.filter(|terms| terms.since.is_some()).and_then(|terms| terms.list);
         let is_known = mark.zip(w.users.lists().get(key.user())).is_some_and(|(mark, list)| {

@@ -9,6 +9,7 @@ use iris_types::keys::KeyEvent;
 use iris_types::{Body, BodyKind, Change, KeyEventNumber, Target, UserId};
 
 use super::apply::lists_of;
+use super::state::opening::is_marker;
 use super::state::roster::GroupQuery;
 use super::state::{Conversation, Work};
 
@@ -79,7 +80,9 @@ impl Conversation {
     ) {
         let Some(before) = &self.admissions else { return }; // The first admissions that a device sees add nobody.
         // A device withdraws the admission for an addition that has failed. That user has not left, and may be added later.
-        let members = before.users.iter().filter(|(_, terms)| terms.since.is_some()).map(|(user, _)| user);
+        // The marker does count, or a replayed opening would undo a closing.
+        let members = before.users.iter().filter(|(user, terms)| terms.since.is_some() || is_marker(user));
+        let members = members.map(|(user, _)| user);
         let dropped = Vec::from_iter(members.filter(|user| !next.users.contains_key(*user)).cloned());
         let early = &mut self.reading.early_users;
         early.retain(|user| next.users.contains_key(user));

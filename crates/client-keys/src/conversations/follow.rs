@@ -227,10 +227,14 @@ impl Conversation {
 
     /// Begins again after the server has lost key events. The device keeps only what it knows of the admissions.
     fn begin_again(&mut self, w: &mut Work<'_>) {
+        let entered_at = self.epochs.values().map(|epoch| epoch.began_at).max().unwrap_or_default();
         self.drop_secrets(w);
         self.check.has_lost = true;
         self.forget_box_search(w);
+        self.forget_past();
+        self.cancel_additions(w);
         self.expect_returns();
+        self.distrust_marker_with_floor();
         w.users.forget_root_keys_of(self.id, &mut w.cx);
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
@@ -250,6 +254,7 @@ impl Conversation {
             unplaced: old.seen,
             // An old Welcome can bring the device back into a key epoch that a thief of its state knows.
             must_re_key: true,
+            re_keyed_at: entered_at,
             admitting: old.admitting,
             signed: old.signed,
             removed: old.removed,

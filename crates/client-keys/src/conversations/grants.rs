@@ -36,7 +36,7 @@ impl Conversation {
         asker: (UserId, ListMark),
         roots: BTreeMap<KeyEventNumber, RootKey>,
     ) -> Step<Vec<RootKey>> {
-        let grants = self.check_grants(w, asker, roots.clone())?;
+        let grants = self.check_grants(w, Some(asker), roots.clone())?;
         // The device's own root keys can be from key events that a restore has lost.
         let is_refused =
             |root: &&RootKey| !grants.signed.contains(&root.key_event()) && !self.known_roots.was_own(root);
@@ -49,11 +49,34 @@ impl Conversation {
         Ok(roots.into_values().filter(|root| grants.granted.contains(&root.key_event())).collect())
     }
 
+    /// Returns the key epochs of those `roots` from which valid key events lead to the current admissions. Returns none if they
+    /// show a floor that the device lacks, because the server has then hidden it in the replay.
+    pub(super) fn lead_to_present(
+        &mut self,
+        w: &mut Work<'_>,
+        roots: BTreeMap<KeyEventNumber, RootKey>,
+    ) -> Step<Vec<KeyEventNumber>> {
+        let last = self.last();
+        if let Some(check) = self.reading.grants.as_mut().filter(|check| check.asker.is_none()) {
+            check.end = last;
+        }
+        self.check_grants(w, None, roots)?;
+        let check = self.reading.grants.take_if(|check| check.asker.is_none());
+        let knows_floors = |check: &GrantCheck| {
+            let mut users = self.admissions.iter().flat_map(|admissions| admissions.users.keys());
+            users.all(|user| check.walk.floors.of.epoch(user) <= self.floors.of.epoch(user))
+        };
+        Ok(check
+            .filter(|check| check.walk.admissions == self.admissions && knows_floors(check))
+            .map(|check| check.proven)
+            .unwrap_or_default())
+    }
+
     /// Reads the key log from the first of `roots` on, and returns those that it grants to `asker`.
     pub(super) fn check_grants(
         &mut self,
         w: &mut Work<'_>,
-        asker: (UserId, ListMark),
+        asker: Option<(UserId, ListMark)>,
         roots: BTreeMap<KeyEventNumber, RootKey>,
     ) -> Step<Grants> {
         let Some(&first) = roots.keys().next() else { return Ok(Grants::default()) }; // Nothing needs a check.
@@ -121,7 +144,7 @@ impl Conversation {
 
     /// Raises an alarm about the key event `number`, and drops the asker and all users to whom its root key has not led.
     fn drop_unproven_users(&mut self, w: &mut Work<'_>, check: &GrantCheck, number: KeyEventNumber) {
-        let (asker, _) = &check.asker;
+        let Some((asker, _)) = &check.asker else { return }; // A handover blames nobody.
         w.alarm(Alarm::InvalidKeyEvent { conversation: self.id, number, author: asker.clone() });
         let proven = check.walk.admissions.as_ref().filter(|_| check.proven.contains(&number));
         let is_unknown = |user: &&UserId| {

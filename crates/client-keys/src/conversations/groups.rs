@@ -27,7 +27,7 @@ impl Conversation {
             Target::Group(group) => (*group, &self.roster),
             Target::User(other) => {
                 let users = [(other.clone(), true), (w.me.clone(), true)].into_iter().collect_tree();
-                return Ok(Roster { users, has_open_history: false });
+                return Ok(Roster { users, ..Roster::default() });
             }
         };
         if !state.has_users {
@@ -40,7 +40,14 @@ impl Conversation {
             w.cx.requests
                 .ask(Tag::Conversation(self.id, Asked::Group(state.round)), Request::ReadGroup { group });
         }
-        (state.has_users && state.has_policy).then(|| state.roster.clone()).ok_or(Halt::Server)
+        if state.lacks_askers {
+            let read = ReadRoster { group, after: None, limit: PAGE_ITEMS_MAX as u16 };
+            w.cx.requests
+                .ask(Tag::Conversation(self.id, Asked::Askers(state.round)), Request::ListAskers(read));
+        }
+        (state.has_users && state.has_policy && !state.lacks_askers)
+            .then(|| state.roster.clone())
+            .ok_or(Halt::Server)
     }
 
     /// Raises an alarm for each member who is not in `next`. Halts if this device's user is one.
@@ -77,7 +84,9 @@ impl Conversation {
 
     /// Returns `true` if a change by this user has yet to be signed.
     pub(super) fn has_own_change(&self) -> bool {
-        !self.record.admitting.is_empty() || self.record.opens_history.is_some()
+        !self.record.admitting.is_empty()
+            || self.record.opens_history.is_some()
+            || self.opening.wish.is_some()
     }
 
     fn has_query_about(&self, user: &UserId) -> bool {
@@ -130,7 +139,11 @@ impl Conversation {
             admitting.retain(|user, _| self.has_query_about(user));
             self.record.signed.retain(|user| admitting.contains_key(user));
             self.record.admitting = admitting;
-            let is_changing = self.queries.values().any(|query| matches!(query, GroupQuery::Policy { .. }));
+            let is_changing = self
+                .queries
+                .values()
+                .any(|query| matches!(query, GroupQuery::Policy { .. } | GroupQuery::Open));
+            self.unsaved.opening |= self.opening.wish.take_if(|_| !is_changing).is_some();
             self.record.opens_history = self.record.opens_history.filter(|_| is_changing);
         }
     }
@@ -212,7 +225,10 @@ impl Conversation {
                 }
             }
             // The server's policy is the other condition, so a refusal or a crash opens nothing.
-            GroupQuery::Policy { is_open: true } => self.change().opens_history = Some(true),
+            GroupQuery::Policy { is_open: true } | GroupQuery::Open => {
+                self.change().opens_history = Some(true)
+            }
+            GroupQuery::Share { opens: true } => self.change_opening().wish = Some(true),
             _ => {}
         }
         if query.needs_re_key() || query == GroupQuery::State {
@@ -241,6 +257,14 @@ impl Conversation {
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
+            // Another device may have dropped the marker while the server still called the group closed.
+            Some(GroupQuery::Open) => {
+                self.change().opens_history = is_done.then_some(true);
+                self.change_opening().wish = is_done.then_some(true);
+            }
+            Some(GroupQuery::Share { opens: true }) => self.end_wish_to_open(),
+            // The server may hide the closing from the roster.
+            Some(GroupQuery::Close) if is_done => self.change_opening().wish = Some(false),
             _ => return,
         }
         self.read_again();
@@ -284,6 +308,9 @@ impl Keys {
             GroupChange::SetPolicy(policy) => {
                 GroupQuery::Policy { is_open: policy.allows(Policy::OPEN_HISTORY) }
             }
+            GroupChange::ShareHistory => GroupQuery::Share { opens: false },
+            GroupChange::SetOpen(true) => GroupQuery::Share { opens: true },
+            GroupChange::SetOpen(false) => GroupQuery::Close,
             _ => return false,
         };
         let conversation = keys.conversation(group, &Target::Group(group));
@@ -378,7 +405,7 @@ impl Keys {
         let result = &readiness.to_step();
         let lacks_keys = matches!(result, Err(Halt::Waits(WaitReason::NoKeys { .. })));
         let mut releases = result.is_ok();
-        let (ended, admitted) = self.with_conversation(target, turn, |conversation, _| {
+        let (ended, admitted) = self.with_conversation(target, turn, |conversation, w| {
             // Nothing has to be signed in a group that cannot be encrypted yet. The intention stays stored until it can.
             releases |= lacks_keys && !conversation.is_encrypted();
             let ended: Vec<_> =
@@ -392,7 +419,13 @@ impl Keys {
                     (GroupQuery::Held(user), _) if releases => {
                         drop(conversation.queries.insert(*number, GroupQuery::Released(user.clone())))
                     }
-                    // A failed query must not admit anybody later.
+                    (GroupQuery::Share { opens }, _) if releases && !conversation.has_own_floor(w) => {
+                        let released =
+                            if *opens { GroupQuery::Open } else { GroupQuery::Policy { is_open: true } };
+                        conversation.begin_query(*number, released);
+                    }
+                    // A failed query must not open the group or admit anybody later.
+                    (GroupQuery::Share { opens: true }, _) => conversation.end_wish_to_open(),
                     (GroupQuery::Admit(user), Err(_)) => drop(conversation.change().admitting.remove(user)),
                     _ => {}
                 }
@@ -401,14 +434,20 @@ impl Keys {
         });
         let mut queries = Vec::new();
         for (number, query) in ended {
-            if releases && matches!(query, GroupQuery::Held(_)) {
+            if self
+                .with_conversation(target, turn, |conversation, _| conversation.queries.contains_key(&number))
+            {
                 queries.push(WaitingQuery::Released(number));
                 continue;
             }
             queries.push(WaitingQuery::Ended(number));
             self.conversations.changes.remove(&number);
             self.with_conversation(target, turn, |conversation, w| {
-                let failure = if query == GroupQuery::Agree { conversation.end_agreement() } else { None };
+                let failure = match query {
+                    GroupQuery::Agree => conversation.end_agreement(),
+                    GroupQuery::Share { .. } => Some(EncryptionFailure::NoEarlierKeys),
+                    _ => None,
+                };
                 let is_done = match &query {
                     GroupQuery::Admit(user) => admitted.contains(user),
                     query => *query == GroupQuery::Agree && result.is_ok() && failure.is_none(),

@@ -105,7 +105,7 @@ impl KnownRoots {
     }
 }
 
-fn hash(root: &RootKey) -> [u8; 8] {
+pub(super) fn hash(root: &RootKey) -> [u8; 8] {
     let whole = Transcript::body_hash(&root.clone().vouched(false).to_stored());
     std::array::from_fn(|at| whole[at])
 }

@@ -9,6 +9,7 @@
 //! - `readers.rs`: the admitted users, compared with those whom the application shows.
 //! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `floors.rs`, `agree.rs`: the rights of a new identity over earlier messages.
+//! - `open_group.rs`, `handover.rs`: colleagues join by themselves, and members get a group's whole history.
 //! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `ciphertext.rs`, `receive.rs`, `history.rs`, `held.rs`, `encrypted.rs`, `decrypt.rs`, `kept.rs`: messages.
@@ -32,6 +33,7 @@ mod follow;
 mod grants;
 mod groups;
 mod halt;
+mod handover;
 mod held;
 mod history;
 mod kept;
@@ -39,6 +41,7 @@ mod known_roots;
 mod log_check;
 mod marks;
 mod old_clients;
+mod open_group;
 mod own_box;
 mod put;
 mod re_key;

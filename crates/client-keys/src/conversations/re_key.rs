@@ -15,6 +15,7 @@ use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, Timestamp, UserId
 
 use super::apply::{knows, lists_of};
 use super::halt::{Halt, Step};
+use super::state::opening::{has_marker, is_marker};
 use super::state::roster::Roster;
 use super::state::writing::OwnKeyEvent;
 use super::state::{Conversation, Work};
@@ -46,6 +47,8 @@ impl Conversation {
                     .retain(|(_, is_for_welcome), prekey| prekey.is_none() || !is_for_welcome);
                 (self.planning.since, self.planning.create_at) = (None, None);
                 self.planning.entered.clear();
+                self.past.unstored = Default::default();
+                self.set_asking(false);
                 self.own_changes_applied();
             }
             (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
@@ -69,9 +72,14 @@ impl Conversation {
     }
 
     fn re_key_if_needed(&mut self, w: &mut Work<'_>) -> Step {
+        if !self.opening.unstored.adding.is_empty() {
+            return Err(Halt::Server);
+        }
         let since = *self.planning.since.get_or_insert_with(|| w.users.moment());
         let roster = self.roster(w)?;
         let mut next = self.next_users(w, &roster)?;
+        self.note_askers(w, &roster);
+        self.admit_askers(w, &mut next, &roster)?;
         self.wait_for_old_clients(w, &roster, since)?;
         self.report_not_admitted(w, &roster, &next)?;
         self.check_readers(w, &next, &roster)?;
@@ -90,8 +98,11 @@ impl Conversation {
         }
         read?;
         self.put_off_for_old_clients()?;
+        self.prepare_opening(w, &roster)?;
         let mut has_changed = self.update_admissions(w, &mut next, &roster);
+        has_changed |= self.plan_marker(w, &mut next, &roster);
         has_changed |= self.plan_agreement(w, &mut next)?;
+        has_changed |= self.plan_sharing(w, &mut next, &roster)?;
         let (missing, mut surplus) = self.differences(w, &next);
         let leaves: BTreeSet<Member> = self.group.iter().flat_map(MlsGroup::members).cloned().collect_tree();
         let mut add = self.claim(w, &missing, true)?;
@@ -107,6 +118,7 @@ impl Conversation {
             || self.record.must_re_key
             || self.needs_own_signature(&next, &roster);
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
+            self.add_askers(w, &roster)?;
             if self.planning.is_regular {
                 self.begin_period(w);
             }
@@ -116,6 +128,7 @@ impl Conversation {
             }
             return Ok(());
         }
+        self.plan_welcome(w, &next)?;
         self.make_key_event(w, &next, &add, &surplus)
     }
 
@@ -130,7 +143,7 @@ impl Conversation {
         *self.planning.create_at.get_or_insert(now.plus_millis(WELCOME_WAIT_MS))
     }
 
-    /// Returns the next admissions, with the former terms.
+    /// Returns the next admissions, with the former terms, but without the marker of an open group.
     fn next_users(&self, w: &Work<'_>, roster: &Roster) -> Step<Admissions> {
         if !roster.is_member(w.me) {
             return Err(Halt::Refused(ErrorCode::NotMember.into()));
@@ -151,6 +164,9 @@ impl Conversation {
             let stays = if admission.since.is_some() { roster.is_member(user) } else { !is_withdrawn };
             stays && !self.record.departed.contains(user)
         });
+        if has_marker(&next) {
+            next.users.remove(&iris_types::everybody());
+        }
         if is_planted(Bug::RosterTrusted) {
             roster.users.keys().for_each(|user| _ = next.users.entry(user.clone()).or_default());
         }
@@ -160,7 +176,7 @@ impl Conversation {
         for user in
             admitting.filter(|user| self.is_admitting(user, roster) && !self.record.departed.contains(*user))
         {
-            if next.users.len() < Admissions::USERS_MAX && user != w.me {
+            if next.users.len() < Admissions::USERS_MAX && user != w.me && !is_marker(user) {
                 next.users.entry(user.clone()).or_default();
             }
         }
@@ -239,10 +255,13 @@ impl Conversation {
             own?.since
         });
         let oldest = own.into_iter().chain(next.history_from).fold(number, KeyEventNumber::min);
-        let is_open = self.record.opens_history.unwrap_or(next.history_from.is_some() || old.is_none());
-        let history_from = (is_open && roster.has_open_history).then_some(oldest);
+        let is_wanted = self.record.opens_history.unwrap_or(next.history_from.is_some() || old.is_none())
+            || self.stays_open(roster);
+        let is_open = is_wanted && roster.has_open_history || self.is_opening(w, roster);
+        let history_from = is_open.then_some(oldest);
+        let is_user = |user: &&UserId| !is_marker(user);
         let mut has_changed = history_from.is_some() != next.history_from.is_some()
-            || old.is_none_or(|old| !old.users.keys().eq(next.users.keys()));
+            || old.is_none_or(|old| !old.users.keys().filter(is_user).eq(next.users.keys().filter(is_user)));
         next.history_from = history_from;
         for (user, admission) in &mut next.users {
             let before = old.and_then(|old| old.users.get(user)).copied();
@@ -426,6 +445,7 @@ impl Conversation {
         if let Some(agreement) = &mut self.agreement {
             agreement.roots.drain(..std::mem::take(&mut agreement.planned));
         }
+        self.past.own_event_applied();
         let number = self.next();
         if let Some(trusted) = &mut self.trusted {
             trusted.is_applied |= self.admissions.is_none();

@@ -11,6 +11,7 @@ use iris_types::{Body, BodyKind, Change, ConversationId, InboxMessage, RosterPag
 
 use super::halt::{Halt, Step};
 use super::held::Patience;
+use super::state::opening::is_marker;
 use super::state::readers::{MemberWait, Removal, insert_bounded};
 use super::state::roster::Roster;
 use super::state::{Conversation, Work};
@@ -168,6 +169,7 @@ impl Conversation {
 
     /// Records a change of the group that the application gets.
     pub(super) fn change_shown(&mut self, w: &mut Work<'_>, message: &InboxMessage, change: &Change) {
+        self.follow_askers(w.me, &message.from, change);
         let user = match change {
             Change::Created(_) => {
                 return w.users.creators.shown(self.id, &message.from, message.sent_at, &mut w.cx);
@@ -198,7 +200,7 @@ impl Conversation {
                 self.readers.admitted.contains(*user) || self.record.admitting.contains_key(*user);
             needs_confirmation && !is_chosen || roster.is_member(user) && self.readers.is_hidden(user)
         };
-        users.filter(|user| *user != w.me).filter(is_unconfirmed).cloned().collect()
+        users.filter(|user| *user != w.me && !is_marker(user)).filter(is_unconfirmed).cloned().collect()
     }
 
     /// Halts if one of the next admitted users is unconfirmed.

@@ -279,7 +279,7 @@ impl Keys {
             self.wake(&target, me);
             return Err(halt);
         }
-        let (is_polling, result) = self.with_conversation(&target, turn, |conversation, w| {
+        let (has_work, result) = self.with_conversation(&target, turn, |conversation, w| {
             if !is_known && is_entry {
                 conversation.change().entered = Some(message.seq);
             }
@@ -294,10 +294,15 @@ impl Keys {
                 Some(_) => conversation.receive_stub(w, message, patience),
                 None => conversation.receive(w, message, patience, gap_at),
             };
-            (is_polling, result)
+            (
+                is_polling
+                    || change.is_some()
+                        && (conversation.has_sends || !conversation.opening.askers.is_empty()),
+                result,
+            )
         });
         let is_halted = self.conversations.halted.contains_key(&message.conversation);
-        if is_polling || is_encrypted || is_halted && change.is_some() {
+        if has_work || is_encrypted || is_halted && change.is_some() {
             self.wake(&target, me);
         }
         result

@@ -114,8 +114,9 @@ impl Keys {
         if halts().any(|halt| !matches!(halt, Halt::Refused(_))) {
             // A key event may be in a pause between two attempts.
             let has_key_event = keys.all.get(&id).is_some_and(|it| it.own_event.is_some());
+            let has_askers = keys.all.get(&id).is_some_and(|it| !it.opening.askers.is_empty());
             let is_busy = |halt: &Halt| match halt {
-                Halt::Until(at) => has_key_event || *at <= now.plus_millis(1),
+                Halt::Until(at) => has_key_event || has_askers || *at <= now.plus_millis(1),
                 halt => *halt == Halt::Server,
             };
             keys.halted.insert(id, halts().any(is_busy));
@@ -197,13 +198,20 @@ impl Conversation {
     fn step_and_conclude(&mut self, w: &mut Work<'_>, version: u64) -> (Progress, bool) {
         let mut progress = self.step(w);
         let is_refusal = |step: &&Step| matches!(step, Err(Halt::Refused(_)));
-        if let Some(refusal) = progress.write.iter().chain(&progress.rest).find(is_refusal).cloned() {
+        if let Some(mut refusal) = progress.write.iter().chain(&progress.rest).find(is_refusal).cloned() {
+            // The messages of a user who has asked to join stay in the outbox until a member lets them in.
+            if self.opening.is_asking
+                && matches!(&refusal, Err(Halt::Refused(it)) if it.code == ErrorCode::NotMember)
+            {
+                self.opening.unstored.has_waiting_sends |= self.has_sends;
+                refusal = Err(Halt::Waits(WaitReason::NotAdmitted));
+            }
             self.answer_state(w, &Roster::default());
             self.give_up(w);
             // A former member still decrypts with the keys that it has.
             let goes_on = self.is_following() || self.record.followed.is_some() && !self.waiting.is_empty();
             let waiting = if goes_on { Err(w.next_turn()) } else { Ok(()) };
-            return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(())] }, true);
+            return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(()), Ok(())] }, true);
         }
         if w.cx.requests.is_server_old {
             self.answer_state(w, &Roster::default());
@@ -235,9 +243,13 @@ impl Conversation {
             Change::DeviceKeyDropped => self.drop_secrets(w),
             Change::ServerRestored => {
                 self.forget_waiting(w);
+                self.forget_past();
+                self.cancel_additions(w);
+                self.set_asking(false);
                 self.roster.forget();
                 self.readers.forget_places(self.admissions.as_ref());
                 self.expect_returns();
+                self.distrust_marker_with_floor();
                 // The floors may name places that the server has lost.
                 self.floors.remembered.clear();
                 if !self.floors.of.is_empty() {
@@ -259,7 +271,7 @@ impl Conversation {
                 }
                 self.outdate_own_event(w);
                 // The announcement goes through all conversations, a few at a time.
-                return false;
+                return self.has_sends || !self.opening.askers.is_empty();
             }
             _ if self.waiting.is_empty() => {}
             _ => self.waiting.retry(w.users.moment()),
@@ -291,6 +303,11 @@ impl Conversation {
                 self.reading.replay.walk.take_page(after, page.events);
             }
             (Asked::Replay(after), _) => self.reading.replay.walk.take_page(after, Vec::new()),
+            (Asked::Past(after), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
+                self.past.unstored.walk.take_page(after, page.events);
+            }
+            (Asked::LetIn(user), answer) => self.asker_added(&user, answer.err().map(|refusal| refusal.code)),
+            (Asked::Askers(round), Ok(Answer::Roster(page))) => self.roster.take_askers(round, page),
             (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
                 self.reading
                     .heads
@@ -318,7 +335,8 @@ impl Conversation {
                 self.title = Some(group.title);
             }
             (asked, answer) => {
-                self.reading.is_refused |= !matches!(asked, Asked::Roster(_) | Asked::Group(_));
+                self.reading.is_refused |=
+                    !matches!(asked, Asked::Roster(_) | Asked::Group(_) | Asked::Askers(_));
                 self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into()));
             }
         }

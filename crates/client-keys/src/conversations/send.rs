@@ -99,6 +99,10 @@ impl Keys {
         if let Some(statement) = keys.ciphertext(unsent).and_then(super::take_back::statement_in) {
             return Outbound::TakeBack(statement);
         }
+        if keys.conversation(id, to).opening.is_asking {
+            self.want_keys(to, turn.me);
+            return Outbound::Wait;
+        }
         // Such a server would take a ciphertext without comparing it with the key log.
         // And a device without a valid key does not sync, so it cannot know if a restore has outdated its ciphertext.
         let is_unchecked =

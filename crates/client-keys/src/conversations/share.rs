@@ -5,7 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{
-    CollectTree, DeviceList, EpochHeader, KeysRequested, KeysShared, ListChange, ListMark, Member, RootKey,
+    Admission, CollectTree, DeviceList, EpochHeader, KeysRequested, KeysShared, ListChange, ListMark, Member,
+    RootKey,
 };
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KEY_EVENT_NOTIFIED_MAX, OPEN_KEY_REQUESTS_MAX};
@@ -153,6 +154,9 @@ impl Conversation {
     pub(super) fn answer_requests(&mut self, w: &mut Work<'_>) -> Step {
         self.close_requests();
         let is_wanting = |request: &OpenRequest| !request.wishes.wanted.is_empty();
+        if self.open_from().is_some() && self.record.requests.values().any(is_wanting) {
+            self.complete_floors(w)?;
+        }
         while let Some((&number, request)) =
             self.record.requests.iter().find(|(_, request)| is_wanting(request))
         {
@@ -218,10 +222,15 @@ impl Conversation {
             .trusted
             .as_ref()
             .is_none_or(|trusted| trusted.first_epoch(user, Some(ListMark::of(list))) <= epoch);
-        is_current.is_some_and(|admission| admission.entitles(list, epoch))
+        let is_granted =
+            |admission: &Admission| admission.entitles(list, epoch) && self.floors.of.epoch(user) <= epoch;
+        // Each member of an open group reads all of it.
+        let is_open = |admission: &Admission| {
+            admission.entitles(list, self.last()) && self.proven_open_from().is_some_and(|from| from <= epoch)
+        };
+        is_current.is_some_and(|admission| is_granted(admission) || is_open(admission))
             && !is_planted(Bug::RootKeysNotShared)
             && is_trusted
-            && self.floors.of.epoch(user) <= epoch
             && !self.record.departed.contains(user)
     }
 

@@ -7,6 +7,8 @@ pub(super) mod boxes;
 pub(super) mod epoch;
 pub(super) mod floors;
 pub(super) mod known_users;
+pub(super) mod opening;
+pub(super) mod past;
 pub(super) mod readers;
 pub(super) mod reading;
 pub(super) mod resets;
@@ -31,6 +33,8 @@ use self::boxes::Boxes;
 use self::epoch::Epoch;
 use self::floors::KnownFloors;
 use self::known_users::KnownUsers;
+use self::opening::{AdmissionTurn, Opening};
+use self::past::Past;
 use self::readers::{Journaled, Readers};
 use self::reading::{LogCheck, Reading};
 use self::resets::Resets;
@@ -137,7 +141,7 @@ pub(super) struct Record {
     pub(super) witnessed: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
     pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
-    /// Time of this device's last change of its own keys in the MLS group.
+    /// Time of this device's last change of its own keys in the MLS group. After a restore, the beginning of its last key epoch.
     pub(super) re_keyed_at: Timestamp,
     /// Number of its messages since.
     pub(super) sent_since_re_key: u32,
@@ -251,6 +255,8 @@ pub(super) struct Conversation {
     /// Likewise.
     pub(super) floors: KnownFloors,
     pub(super) resets: Resets,
+    pub(super) opening: Opening,
+    pub(super) past: Past,
     /// The devices that have signed messages here, by author.
     pub(super) signers: BTreeMap<UserId, Signers>,
     /// `None` while this device is outside the current key epoch.
@@ -296,6 +302,8 @@ pub(super) struct Unsaved {
     pub(super) record: bool,
     pub(super) admissions: bool,
     pub(super) resets: bool,
+    pub(super) opening: bool,
+    pub(super) past: bool,
     pub(super) group: bool,
     pub(super) interrupted: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
@@ -307,8 +315,8 @@ pub(super) struct Unsaved {
 pub(super) struct Progress {
     /// `Ok` if messages can be encrypted now. `None` if nobody has asked.
     pub(super) write: Option<Step>,
-    /// The results of the work for others, of the waiting messages, and the time of the next poll.
-    pub(super) rest: [Step; 3],
+    /// The results of the work for others, of the waiting messages, the time of the next poll, and that of the turn to let others in.
+    pub(super) rest: [Step; 4],
 }
 
 impl Conversation {
@@ -325,6 +333,8 @@ impl Conversation {
             boxes: Boxes::default(),
             floors: KnownFloors::default(),
             resets: Resets::default(),
+            opening: Opening::default(),
+            past: Past::default(),
             signers: BTreeMap::new(),
             group: None,
             epochs: BTreeMap::new(),
@@ -391,6 +401,7 @@ impl Conversation {
             || !self.waiting.is_empty()
             || !record.requests.is_empty()
             || self.has_own_change()
+            || !self.opening.askers.is_empty()
     }
 
     /// Returns `true` if this device has to bring the MLS group up to date.
@@ -398,6 +409,8 @@ impl Conversation {
         let has_duty = self.has_own_change()
             || self.planning.is_regular
             || !self.planning.entered.is_empty()
+            || self.opening.unstored.turn == AdmissionTurn::Mine
+            || self.is_handing_over()
             || self.owes_re_key(w);
         let is_free = !self.is_refused && !self.writes_plain_text() && !self.is_put_off();
         self.is_asked_to_write() || has_duty && is_free
@@ -421,18 +434,23 @@ impl Conversation {
         if let Err(halt) = followed {
             return Progress {
                 write: self.has_to_write(w).then(|| Err(halt.clone())),
-                rest: [Err(halt), Ok(()), Ok(())],
+                rest: [Err(halt), Ok(()), Ok(()), Ok(())],
             };
         }
         let retried = self.retry_waiting(w);
+        let mut turn = if self.is_following() { Ok(()) } else { self.await_turn(w) };
+        let entered = if self.is_following() { Ok(()) } else { self.await_entry(w) };
         if self.is_following() {
-            return Progress { write: None, rest: [Err(Halt::Server), Ok(()), Ok(())] };
+            return Progress { write: None, rest: [Err(Halt::Server), Ok(()), Ok(()), Ok(())] };
         }
         // A regular re-key follows the last message of a burst, because it would have the others refused.
         if std::mem::take(&mut self.has_written) && self.is_re_key_due(w) {
             (self.planning.is_regular, self.planning.ready) = (true, None);
         }
-        let mut write = self.has_to_write(w).then(|| self.prepare_to_write(w));
+        let mut write = self.has_to_write(w).then(|| entered.clone().and_then(|()| self.prepare_to_write(w)));
+        if self.opening.unstored.turn == AdmissionTurn::NotPlanned && !self.opening.askers.is_empty() {
+            turn = self.await_turn(w); // The roster has just shown them.
+        }
         // A message that the outbox is about to bring must not be reported as waiting.
         write.take_if(|_| self.is_put_off() && !self.is_asked_to_write());
         let mut helped = self.answer_state_queries(w);
@@ -440,6 +458,7 @@ impl Conversation {
         if self.own_event.is_none() && !self.is_refused && !self.is_following() {
             // Root keys are shared by the new admissions, so the re-key comes first.
             helped = helped.and(match write {
+                _ if entered.is_err() => entered,
                 Some(Err(Halt::Server)) => Ok(()),
                 _ if w.users.may_be_unlisted() => Err(Halt::Server),
                 Some(Err(Halt::Until(_))) => self.ask_for_keys(w),
@@ -452,7 +471,7 @@ impl Conversation {
         } else if helped.is_ok() && write.as_ref().is_none_or(Result::is_ok) {
             self.puts = 0;
         }
-        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed] }
+        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed, turn] }
     }
 
     /// Ends all work after a final refusal of the server. A read of the key log begins again unless it was refused itself,
@@ -463,6 +482,11 @@ impl Conversation {
         self.drop_own_event(w);
         (self.reading, self.planning) = Default::default();
         self.roster.forget();
+        self.end_turn();
+        self.opening.unstored.adding.clear();
+        self.past.unstored = Default::default();
+        // A closing has been reported as done, so no refusal ends it.
+        self.end_wish_to_open();
         (self.has_sends, self.must_announce, self.is_refused, self.refusal) = (false, false, true, None);
         let record = self.change();
         (record.is_behind, record.opens_history) = (false, None);

@@ -8,6 +8,7 @@
 //! | `/lost roots` | [`KnownRoots::lost`] |
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
+//! | `/opening`, `/past` | [`Opening`] and [`Past`], only in a group that needs them |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
@@ -28,6 +29,8 @@ use super::known_roots::KnownRoots;
 use super::state::epoch::Epoch;
 use super::state::floors::KnownFloors;
 use super::state::known_users::{KnownUser, KnownUsers};
+use super::state::opening::Opening;
+use super::state::past::Past;
 use super::state::readers::{Readers, Removal};
 use super::state::resets::Resets;
 use super::state::signers::Signers;
@@ -48,12 +51,14 @@ impl Conversation {
             .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
         let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
         let signers = self.signers.keys().map(|user| self.name(format_args!("signers/{user}")));
-        let single = [self.name("own"), self.name("lost roots")];
+        let single = [self.name("own"), self.name("lost roots"), self.name("opening"), self.name("past")];
         let obsolete = epochs.chain(waiting).chain(signers).chain(single).collect();
         let unsaved = Unsaved {
             record: true,
             admissions: true,
             resets: true,
+            opening: false,
+            past: false,
             group: true,
             interrupted: !self.waiting.interrupted.is_empty(),
             epochs: BTreeSet::new(),
@@ -72,7 +77,7 @@ impl Conversation {
         };
         unsaved.obsolete.into_iter().for_each(|name| store(name, None));
         // Without a record, the other values belong to nothing.
-        if unsaved.record || unsaved.admissions || unsaved.resets {
+        if unsaved.record || unsaved.admissions || unsaved.resets || unsaved.opening {
             let record = encode(|writer| {
                 self.target.put(writer);
                 self.record.put(writer);
@@ -101,6 +106,12 @@ impl Conversation {
         if unsaved.resets {
             store(self.name("resets"), Some(encode(|w| self.resets.put(w))));
         }
+        if unsaved.opening {
+            store(self.name("opening"), (!self.opening.is_empty()).then(|| encode(|w| self.opening.put(w))));
+        }
+        if unsaved.past {
+            store(self.name("past"), Some(encode(|w| self.past.put(w))));
+        }
         if unsaved.interrupted {
             let ids = Some(&self.waiting.interrupted).filter(|ids| !ids.is_empty());
             store(self.name("interrupted"), ids.map(|ids| encode(|w| ids.put(w))));
@@ -126,6 +137,7 @@ impl Conversation {
             trusted.own_from = take(values, "own from", decode);
         }
         this.resets = take(values, "resets", decode).unwrap_or_default();
+        this.opening = take(values, "opening", decode).unwrap_or_default();
         this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
         let authors: Vec<UserId> =
             values.keys().filter_map(|name| UserId::new(name.strip_prefix("signers/")?).ok()).collect();
@@ -140,6 +152,7 @@ impl Conversation {
         }
         this.known_roots = take(values, "known", decode).unwrap_or_default();
         this.known_roots.lost = take(values, "lost roots", decode).unwrap_or_default();
+        this.past = take(values, "past", decode).unwrap_or_default();
         this.readers = take(values, "readers", decode).unwrap_or_default();
         this.known_users = take(values, "users", decode).unwrap_or_default();
         this.boxes = take(values, "boxes", decode).unwrap_or_default();
@@ -220,6 +233,8 @@ structs! {
     KnownRoots { trusted_up_to, hashes, headers; lost: Default::default() }
     KnownFloors { of, from, followed_from, is_complete, trail, remembered, undelivered }
     KnownUsers { users }
+    Opening { wish, askers, is_asking; unstored: Default::default() }
+    Past { read_up_to, current, epochs; unstored: Default::default() }
     Signers { spans }
     KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }

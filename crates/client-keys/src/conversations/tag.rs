@@ -1,7 +1,7 @@
 //! The purposes of requests about the keys of conversations.
 
 use iris_e2ee::Member;
-use iris_types::{ConversationId, KeyEventNumber};
+use iris_types::{ConversationId, KeyEventNumber, UserId};
 
 use crate::requests;
 
@@ -24,6 +24,8 @@ pub(crate) enum Asked {
     Earlier(KeyEventNumber),
     /// The same, for a replay of the key log.
     Replay(KeyEventNumber),
+    /// The same, for the index of key epochs with messages.
+    Past(KeyEventNumber),
     /// The page that begins with an earlier key event, and the bytes of one from a position on: see `earlier.rs`.
     EarlierPage(KeyEventNumber),
     EarlierBytes(KeyEventNumber, u32),
@@ -34,6 +36,9 @@ pub(crate) enum Asked {
     Box(BoxRead),
     Roster(u32),
     Group(u32),
+    Askers(u32),
+    /// The addition of a user who has asked to join.
+    LetIn(UserId),
 }
 
 impl requests::Tag {

@@ -11,7 +11,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 59] = [
+const EACH: [&str; 66] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -30,6 +30,11 @@ const EACH: [&str; 59] = [
     r#"{"group_describe":{"group":"G","description":""}}"#,
     r#"{"group_role":{"group":"G","user":"bob","role":"admin"}}"#,
     r#"{"group_policy":{"group":"G","policy":["open_history","members_invite"]}}"#,
+    r#"{"group_open":{"group":"G"}}"#,
+    r#"{"group_close":{"group":"G"}}"#,
+    r#"{"group_share_history":{"group":"G"}}"#,
+    r#"{"group_join":{"group":"G"}}"#,
+    r#"{"group_askers":{"group":"G"}}"#,
     r#"{"roster":{"group":"G","limit":10,"after":"bob"}}"#,
     r#"{"block":{"user":"bob"}}"#,
     r#"{"unblock":{"user":"bob"}}"#,
@@ -63,6 +68,8 @@ const EACH: [&str; 59] = [
     r#"{"react":{"with":"bob","message":{"outbox_number":1},"emoji":[]}}"#,
     r#"{"delete":{"group":"G","message":{"outbox_number":1}}}"#,
     r#"{"timer":{"with":"bob","seconds":3600}}"#,
+    r#"{"pin":{"group":"G","message":{"outbox_number":1},"on":false}}"#,
+    r#"{"pins":{"group":"G"}}"#,
     r#"{"timeline":{"with":"bob","limit":20}}"#,
     r#"{"search":{"text":"tea"}}"#,
     r#"{"mentions":{"with":"bob"}}"#,

@@ -22,6 +22,7 @@ impl Event {
             | Self::Receipts { query, .. }
             | Self::Settings { query, .. }
             | Self::QuietHours { query, .. }
+            | Self::Pins { query, .. }
             | Self::Presences { query, .. }
             | Self::Hooks { query, .. }
             | Self::EncryptionSummary { query, .. }

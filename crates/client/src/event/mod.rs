@@ -214,6 +214,9 @@ pub enum Event {
     /// they and the ends of mutes count.
     #[non_exhaustive]
     QuietHours { query: QueryNumber, hours: Box<crate::QuietHours>, at: Timestamp },
+    /// The answer to [`crate::Client::pins`]: the pinned messages, the one that was pinned last first.
+    #[non_exhaustive]
+    Pins { query: QueryNumber, with: crate::Target, items: Vec<crate::Pin> },
     /// Answer to a query for the presence of users, in the requested order.
     #[non_exhaustive]
     Presences { query: QueryNumber, items: Vec<Presence> },

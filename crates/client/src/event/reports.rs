@@ -57,6 +57,7 @@ impl Event {
                 Self::Receipts { query, target, seq, receipts }
             }
             Core::Settings { query, settings } => Self::Settings { query, settings },
+            Core::Pins { query, with, items } => Self::Pins { query, with, items },
             Core::QuietHours { query, hours, at } => Self::QuietHours { query, hours, at },
             Core::Presences { query, items } => Self::Presences { query, items },
             Core::Presence(presence) => Self::Presence(presence),

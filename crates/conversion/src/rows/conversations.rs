@@ -78,7 +78,9 @@ fn read_group(value: &mut Reader, request: [u8; 16]) -> Result<GroupInfo, Malfor
         description: GroupDescription::from_bytes(&value.rest()).map_err(|_| value.malformed())?,
         request,
         timer: Timer::OFF,
+        pins: Default::default(),
         hooks: Vec::new(),
+        opened_at: Timestamp::default(),
     })
 }
 

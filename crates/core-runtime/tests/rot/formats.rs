@@ -22,8 +22,8 @@ use iris_worker::{Cell, ClusterId, Generation, Isolation};
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 use crate::{
-    example_accounts, example_bots, example_files, example_hooks, example_key_log, example_quiet_times,
-    example_removals, example_sign_on, example_user_keys,
+    example_accounts, example_bots, example_files, example_hooks, example_key_log, example_organisation,
+    example_quiet_times, example_removals, example_sign_on, example_user_keys,
 };
 
 /// Hash of the examples of each released format.
@@ -99,6 +99,7 @@ fn write(disk: &SimDisk) {
     example_files::write_before_flush(&mut server);
     example_hooks::write_before_flush(&mut server);
     example_quiet_times::write(&mut server);
+    example_organisation::write(&mut server);
     server.settle();
     server.settle();
     server.maintain();
@@ -158,6 +159,7 @@ fn seen(server: &mut Server) -> String {
     example_files::describe(server, &mut seen);
     example_hooks::describe(server, &mut seen);
     example_quiet_times::describe(server, &mut seen);
+    example_organisation::describe(server, &mut seen);
     seen
 }
 

@@ -11,6 +11,7 @@ mod example_bots;
 mod example_files;
 mod example_hooks;
 mod example_key_log;
+mod example_organisation;
 mod example_quiet_times;
 mod example_removals;
 mod example_sign_on;

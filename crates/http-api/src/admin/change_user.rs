@@ -25,6 +25,11 @@ pub(super) struct RoleBody {
 }
 
 #[derive(Deserialize)]
+pub(super) struct ColleagueBody {
+    colleague: bool,
+}
+
+#[derive(Deserialize)]
 pub(super) struct DeviceBody {
     device: String,
     /// A device counts as lost unless the caller says otherwise.
@@ -68,6 +73,20 @@ pub(super) async fn set_role(
     Body(body): Body<RoleBody>,
 ) -> Result<Json<Empty>, Problem> {
     users::set_role(&admin, &target, guard::role(&body.role)?).await?;
+    Ok(Json(Empty {}))
+}
+
+pub(super) async fn remove_picture(admin: Admin, Target(target): Target) -> Result<Json<Empty>, Problem> {
+    users::remove_picture(&admin, &target).await.map_err(Problem::or_upgrading)?;
+    Ok(Json(Empty {}))
+}
+
+pub(super) async fn set_colleague(
+    admin: Admin,
+    Target(target): Target,
+    Body(body): Body<ColleagueBody>,
+) -> Result<Json<Empty>, Problem> {
+    users::set_colleague(&admin, &target, body.colleague).await.map_err(Problem::or_upgrading)?;
     Ok(Json(Empty {}))
 }
 

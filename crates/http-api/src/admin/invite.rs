@@ -28,6 +28,7 @@ use crate::sign_in::parse_link;
 pub(super) struct PeopleBody {
     people: Vec<Person>,
     role: Option<String>,
+    colleague: Option<bool>,
 }
 
 #[derive(Deserialize)]
@@ -159,36 +160,36 @@ async fn check(admin: &Admin, person: &Person) -> Result<Outcome, Problem> {
             })
         }
         _ if user.as_bytes().iter().any(u8::is_ascii_uppercase) => Err(AccountRefusal::CapitalLetters.into()),
-        _ if user.as_str() == iris_types::hook::NOTICE_AUTHOR => {
-            Err(Problem::field("user", "This name is reserved for webhooks."))
+        _ if iris_types::is_reserved(&user) => {
+            Err(Problem::field("user", "This name is reserved. Choose another one."))
         }
         _ => Ok(Outcome::Free {}),
     }
 }
 
 pub(super) async fn invite(admin: Admin, Body(body): Body<PeopleBody>) -> Result<Json<Invited>, Problem> {
-    let PeopleBody { people, role } = body.checked()?;
+    let PeopleBody { people, role, colleague } = body.checked()?;
+    let is_colleague = colleague.unwrap_or(true);
     let role = role.as_deref().map_or(Ok(Role::Standard), guard::role)?;
     if role == Role::Owner {
         admin.require_owner()?;
     }
     let admin = &admin;
-    let results = people
-        .iter()
-        .enumerate()
-        .map(|(index, person)| async move { person.result(index, create(admin, person, role).await) });
+    let results = people.iter().enumerate().map(|(index, person)| async move {
+        person.result(index, create(admin, person, role, is_colleague).await)
+    });
     let people = join_all(results).await;
     admin.service.unconverted.lock().await.expire();
     Ok(Json(Invited { people, expires_in_s: INVITATION_LINK_MS / 1_000 }))
 }
 
 /// Invites one person, and returns the link.
-async fn create(admin: &Admin, person: &Person, role: Role) -> Result<Outcome, Problem> {
+async fn create(admin: &Admin, person: &Person, role: Role, is_colleague: bool) -> Result<Outcome, Problem> {
     let name = request::display_name(&person.name)?;
     let user = &person.user()?;
     let key = person.invitation.as_deref().map(public_key).transpose()?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    users::invite(admin, user, Invitee::New { name, role }, secret.hash(), key).await?;
+    users::invite(admin, user, Invitee::New { name, role, is_colleague }, secret.hash(), key).await?;
     Ok(Outcome::Invited { link: secret.link_of(user) })
 }
 

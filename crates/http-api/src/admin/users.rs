@@ -62,6 +62,8 @@ pub(super) struct Page {
 pub(super) struct UserWithDevices {
     #[serde(flatten)]
     user: User,
+    /// `true` if the user may join open groups.
+    colleague: bool,
     devices: Vec<Device>,
 }
 
@@ -117,7 +119,8 @@ pub(super) async fn list(
 
 pub(super) async fn read(admin: Admin, Target(target): Target) -> Result<Json<UserWithDevices>, Problem> {
     let (user, summary) = describe(&admin, &target).await?;
-    Ok(Json(UserWithDevices { user, devices: summary.devices.iter().map(shown_device).collect() }))
+    let colleague = crate::open_groups::colleague(&admin.service, &target).await?.is_colleague;
+    Ok(Json(UserWithDevices { user, colleague, devices: summary.devices.iter().map(shown_device).collect() }))
 }
 
 /// Reads a user, and returns the fields that the list has, too.

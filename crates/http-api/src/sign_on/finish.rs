@@ -7,12 +7,14 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::State;
 use axum::response::{AppendHeaders, IntoResponse as _, Response};
-use iris_admin::management;
+use iris_admin::{management, open_groups};
 use iris_edge::Clock as _;
 use iris_oidc::{Error, NoRefreshToken, Person, Tokens};
 use iris_server_limits::{PROVIDER_CLOCK_SKEW_MS_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
-use iris_vnode::account::{AccountCall, Confirmation, ConnectBy, RefreshToken, SecretHash, SignOnCall};
+use iris_vnode::account::{
+    AccountCall, ColleagueCall, Confirmation, ConnectBy, RefreshToken, SecretHash, SignOnCall,
+};
 use serde::{Deserialize, Serialize};
 
 use super::newcomer::{Holder, Newcomer};
@@ -263,6 +265,13 @@ impl<'a> Vouched<'a> {
         self.follow_claims(user).await?;
         // Each sign-in does this, so that an account whose first one has failed here can be found after the next.
         management::list(self.service, user).await?;
+        let by_provider = self.provider.rules.makes_colleagues();
+        // The user's next visit repeats this, so a failure must not keep the user out.
+        if let Err(refusal) =
+            open_groups::colleague(self.service, user, ColleagueCall::Settle { by_provider }).await
+        {
+            tracing::warn!(%user, "it stays undecided if this user is a colleague: {refusal}");
+        }
         self.note_refresh_token(user);
         if let Some(former) = body.devices.get(user.as_str()) {
             match self.begin_session(user, request::device(former)?).await {

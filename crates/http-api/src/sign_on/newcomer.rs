@@ -10,7 +10,6 @@ use iris_admin::directory::Search;
 use iris_admin::operator::Operator as _;
 use iris_server_limits::{PROVIDER_NAME_NUMBER_MAX, USERS_FOUND_MAX};
 use iris_types::UserId;
-use iris_types::hook::NOTICE_AUTHOR;
 use iris_vnode::account::{AccountRefusal, DisplayName, ExternalId, Words};
 
 use super::index;
@@ -105,7 +104,7 @@ impl Newcomer<'_> {
             Err(AccountRefusal::Erased) => return Ok(Holder::Erased),
             profile => profile?,
         };
-        if profile.is_bot || user.as_str() == NOTICE_AUTHOR {
+        if profile.is_bot || iris_types::is_reserved(user) {
             return Ok(Holder::SomebodyElse);
         }
         let Some(name) = profile.name else { return Ok(Holder::Nobody) };

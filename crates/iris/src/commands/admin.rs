@@ -14,6 +14,7 @@ pub(super) mod homes;
 mod import;
 mod keys;
 mod node;
+mod open_groups;
 mod organisation;
 mod quarantine;
 pub(super) mod report;
@@ -34,6 +35,7 @@ use self::audit::Audit;
 use self::certs::Certs;
 use self::cluster::ClusterStatus;
 use self::homes::Home;
+use self::open_groups::OpenGroups;
 use self::organisation::Organisation;
 use super::selection::{ServerSelection, run_request};
 
@@ -43,6 +45,8 @@ pub(crate) enum Admin {
     Accounts(Accounts),
     #[command(flatten)]
     Organisation(Organisation),
+    #[command(flatten)]
+    OpenGroups(OpenGroups),
     /// Make bots, and give and revoke their API keys
     #[command(subcommand)]
     Bot(bot::Bot),
@@ -216,6 +220,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Files(command) => files::run(command),
         Admin::Audit(arguments) => audit::run(arguments),
         Admin::Organisation(command) => organisation::run(command),
+        Admin::OpenGroups(command) => open_groups::run(command),
         Admin::Devices { user, server } => {
             run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
         }

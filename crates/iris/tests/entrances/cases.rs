@@ -189,6 +189,31 @@ fn organisation() -> Vec<Case> {
             group,
         )
         .expect("group-owner {user} {group} done", json!({"/role_in_group": "owner"})),
+        Case::new(
+            Start::Administrator,
+            "colleague --user {user} --off",
+            "colleague",
+            json!({"colleague": false}),
+        )
+        .expect("guest {user} done", json!({"/account/colleague": false})),
+        Case::new(Start::Managed, "colleague --user {user}", "colleague", json!({"colleague": true}))
+            .expect("colleague {user} done", json!({"/account/colleague": true})),
+        Case::new(
+            Start::WithWebhook,
+            "default-group --group {group}",
+            "groups/default",
+            json!({"group": "{group}", "default": true}),
+        )
+        .refused()
+        .expect("default-group {group} refused", json!({})),
+        Case::new(
+            Start::WithWebhook,
+            "add-colleagues --group {group}",
+            "groups/add-colleagues",
+            json!({"group": "{group}"}),
+        )
+        .refused()
+        .expect("add-colleagues {group} refused", json!({})),
         Case::new(Start::WithFile, "files remove --user {user} --older-than 1s --yes", "files/remove", all)
             .expect("remove-files {user} before done", json!({"/files": 0})),
     ]

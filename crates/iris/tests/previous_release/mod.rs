@@ -8,6 +8,7 @@ mod content;
 mod features;
 mod identity;
 mod one_machine;
+mod organisation;
 mod regions;
 mod release;
 

@@ -46,6 +46,8 @@ pub const LIST_HOOKS: u8 = 0x33;
 pub const LIST_BLOCKED: u8 = 0x34;
 pub const READ_QUIET_HOURS: u8 = 0x35;
 pub const CHANGE_QUIET_HOURS: u8 = 0x36;
+pub const LIST_ASKERS: u8 = 0x37;
+pub const READ_PINS: u8 = 0x38;
 
 pub const SERVER_HELLO: u8 = 0x81;
 pub const READY: u8 = 0x82;
@@ -98,6 +100,7 @@ pub const QUEUED_REFUSED: u8 = 0xb4;
 pub const FILE_TICKET: u8 = 0xc0;
 pub const HOOKS: u8 = 0xc1;
 pub const QUIET_HOURS: u8 = 0xc2;
+pub const PINS: u8 = 0xc3;
 /// Opcodes for kinds of entries that later versions may add. Such frames begin with the entry's offset, so that
 /// older clients can count and acknowledge entries that they do not understand.
 pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
@@ -105,7 +108,7 @@ pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
 /// Returns `true` if `opcode` is that of a known frame from server to client.
 #[must_use]
 pub const fn is_of_server(opcode: u8) -> bool {
-    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=LOAD | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED | FILE_TICKET..=QUIET_HOURS)
+    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=LOAD | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED | FILE_TICKET..=PINS)
 }
 
 /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced

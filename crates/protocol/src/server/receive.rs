@@ -139,7 +139,7 @@ impl FrameHandler<'_> {
                 refuse(connection, id, ErrorCode::UnknownOpcode);
             }
             Request::SendMessage(send)
-                if send.body.attributes().take_back.is_some()
+                if (send.body.attributes().take_back.is_some() || send.body.attributes().pin.is_some())
                     && !connection.config.capabilities.contains(Capabilities::FORMAT_3) =>
             {
                 refuse(connection, id, ErrorCode::InvalidBody);
@@ -238,7 +238,12 @@ impl FrameHandler<'_> {
 
 const fn is_of_format_3(request: &Request) -> bool {
     match request {
-        Request::ListBlocked(_) | Request::ReadQuietHours | Request::ChangeQuietHours(_) => true,
+        Request::ListBlocked(_)
+        | Request::ListAskers(_)
+        | Request::ReadPins(_)
+        | Request::ReadQuietHours
+        | Request::ChangeQuietHours(_) => true,
+        Request::ChangeGroup(change) => change.change.is_of_open_groups(),
         Request::SetFlags(set) => set.mask.is_later() || set.values.is_later(),
         _ => false,
     }

@@ -83,7 +83,7 @@ fn invalid_group_field_refuses_only_its_request() {
     refuses(&with_bytes(&invite, 4 + 6, &[0x41]), ErrorCode::InvalidId);
     refuses(&with_bytes(&invite, 38, b"b/b"), ErrorCode::InvalidName);
     refuses(&with_bytes(&invite, 36, &[0]), ErrorCode::BadFrame);
-    refuses(&with_bytes(&invite, 36, &[10]), ErrorCode::BadFrame);
+    refuses(&with_bytes(&invite, 36, &[255]), ErrorCode::BadFrame);
     let rename = change_group(GroupChange::Rename(GroupTitle::new("Tea").unwrap()));
     refuses(&with_bytes(&rename, 38, b"T\x7fa"), ErrorCode::InvalidGroup);
     let describe = change_group(GroupChange::Describe(GroupDescription::new("Tea").unwrap()));
@@ -91,8 +91,6 @@ fn invalid_group_field_refuses_only_its_request() {
     let role = change_group(GroupChange::SetRole(bob(), Role::Admin));
     refuses(&with_bytes(&role, 37, &[4]), ErrorCode::BadFrame);
     refuses(&with_bytes(&role, 37, &[0]), ErrorCode::BadFrame);
-    let policy = change_group(GroupChange::SetPolicy(Policy::default()));
-    refuses(&with_bytes(&policy, 37, &[128]), ErrorCode::InvalidGroup);
     // Lengths that the layout allows and the rules do not.
     let front = &bytes(&rename)[..3 + 37];
     for title in [0_u8, 101] {

@@ -106,6 +106,10 @@ impl Core {
             }
             GroupChange::SetRole(name, role) => Some(Change::Role(role, name)),
             GroupChange::SetPolicy(policy) => Some(Change::Policy(policy)),
+            GroupChange::SetOpen(_)
+            | GroupChange::ShareHistory
+            | GroupChange::Join
+            | GroupChange::LetIn { .. } => return (Some(refusal(ErrorCode::NotAllowed)), Vec::new()),
         };
         match made {
             Some(made) => self.decide(change.id, &made),

@@ -95,8 +95,8 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
             }),
         ),
         Request::ReadGroup { group } => ("ReadGroup", json!({"group": hex(&group.0)})),
-        Request::ReadRoster(read) => (
-            "ReadRoster",
+        Request::ReadRoster(read) | Request::ListAskers(read) => (
+            if matches!(request, Request::ListAskers(_)) { "ListAskers" } else { "ReadRoster" },
             json!({
                 "group": hex(&read.group.0),
                 "after": read.after.as_ref().map(UserId::as_str),
@@ -147,6 +147,7 @@ fn request_to_json(request: &Request) -> (&'static str, Value) {
                 json!({"id": hex(&id.to_bytes()), "group": hex(&group.0), "name": name.as_str(), "hash": hash}),
             )
         }
+        Request::ReadPins(with) => ("ReadPins", json!({"with": target_to_json(with)})),
         Request::ListHooks { group } => ("ListHooks", json!({"group": hex(&group.0)})),
         Request::OpenFile(OpenFile { target, file }) => {
             ("OpenFile", json!({"target": target_to_json(target), "file": file.to_string()}))
@@ -233,6 +234,10 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
             let group = ConversationId(fields.array("group"));
             Request::ReadRoster(ReadRoster { group, after: fields.after(), limit: fields.u16("limit") })
         }
+        "ListAskers" => {
+            let group = ConversationId(fields.array("group"));
+            Request::ListAskers(ReadRoster { group, after: fields.after(), limit: fields.u16("limit") })
+        }
         "MarkRead" => {
             Request::MarkRead(MarkRead { target: fields.target("target"), up_to: Seq(fields.u64("seq")) })
         }
@@ -266,6 +271,7 @@ fn request_from_json(name: &str, fields: &Fields<'_>) -> Request {
             name: HookName::new(fields.text("name")).unwrap(),
             hash: fields.0["hash"].as_str().map(|hash| HookHash(unhex(hash).try_into().unwrap())),
         }),
+        "ReadPins" => Request::ReadPins(fields.target("with")),
         "ListHooks" => Request::ListHooks { group: ConversationId(fields.array("group")) },
         "OpenFile" => Request::OpenFile(OpenFile {
             target: fields.target("target"),
@@ -287,6 +293,10 @@ fn change_to_json(change: &GroupChange) -> Value {
         GroupChange::Describe(description) => json!({"describe": description.as_str()}),
         GroupChange::SetRole(user, role) => json!({"role": {"role": role.number(), "user": user.as_str()}}),
         GroupChange::SetPolicy(policy) => json!({"policy": policy.bits()}),
+        GroupChange::SetOpen(is_open) => json!({"open": is_open}),
+        GroupChange::ShareHistory => json!({"share_history": null}),
+        GroupChange::Join => json!({"join": null}),
+        GroupChange::LetIn { user, asked } => json!({"let_in": {"asked": asked.0, "user": user.as_str()}}),
     }
 }
 
@@ -305,6 +315,12 @@ fn change_from_json(change: &Fields<'_>) -> GroupChange {
             GroupChange::SetRole(value.user("user"), Role::from_number(value.u8("role")).unwrap())
         }
         "policy" => GroupChange::SetPolicy(Policy::from_bits(change.u8(kind)).unwrap()),
+        "open" => GroupChange::SetOpen(value.as_bool().unwrap()),
+        "share_history" => GroupChange::ShareHistory,
+        "join" => GroupChange::Join,
+        "let_in" => {
+            GroupChange::LetIn { user: Fields(value).user("user"), asked: Seq(Fields(value).u64("asked")) }
+        }
         other => panic!("change {other}"),
     }
 }

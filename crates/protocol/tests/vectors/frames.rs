@@ -71,7 +71,7 @@ pub(crate) const MALFORMED: &[(&str, &str, &str)] = &[
     (
         "a change that there is not",
         "client",
-        "0d002500000001019b76daa81e7e1e9e1e1e1e1e1e1e1e111111111111111111111111111111110a",
+        "0d002500000001019b76daa81e7e1e9e1e1e1e1e1e1e1e11111111111111111111111111111111ff",
     ),
     ("flags that nobody sets", "client", "12000a0000000103626f620808"),
     ("a setting that is not to be changed and not 0", "client", "1500080000000101010100"),
@@ -245,6 +245,7 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     .chain(group_frames::client())
     .chain(sends_with_durability())
     .chain(super::key_frames::client())
+    .chain(group_frames::of_format_3())
     .collect()
 }
 

@@ -110,6 +110,18 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     ]
 }
 
+pub(crate) fn of_format_3() -> [ClientFrame; 7] {
+    [
+        change(57, GroupChange::SetOpen(true)),
+        change(58, GroupChange::SetOpen(false)),
+        change(59, GroupChange::ShareHistory),
+        change(60, GroupChange::Join),
+        change(61, GroupChange::LetIn { user: user("carol"), asked: Seq(44) }),
+        request(62, Request::ListAskers(ReadRoster { group: group(), after: None, limit: 100 })),
+        request(63, Request::ReadPins(Target::Group(group()))),
+    ]
+}
+
 fn entry(offset: u64, item: InboxItem) -> Entry {
     Entry::Whole(InboxEntry { offset: Offset(offset), item })
 }

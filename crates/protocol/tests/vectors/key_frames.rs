@@ -68,6 +68,10 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
             ..tagged_device_lists()[0].clone()
         })),
         Answer::QuietHours(Box::new(quiet_hours()), Timestamp(START)),
+        Answer::Pins(iris_types::Pins {
+            conversation: super::frames::group(),
+            items: vec![iris_types::Pin::new(iris_types::Seq(44), super::frames::id(2))],
+        }),
     ]));
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {

@@ -202,6 +202,10 @@ fn answer_to_json(answer: &Answer) -> (&'static str, Value) {
         Answer::FileTicket(Ok(FileTicket { size, ticket })) => {
             ("FileTicket", json!({"reason": 0, "size": size, "ticket": ticket}))
         }
+        Answer::Pins(pins) => {
+            let items = pins.items.iter().map(|pin| json!({"seq": pin.seq.0, "id": hex(&pin.id.to_bytes())}));
+            ("Pins", json!({"conversation": hex(&pins.conversation.0), "items": items.collect::<Value>()}))
+        }
         Answer::Hooks(Ok(hooks)) => {
             let item = |hook: &Hook| json!({"name": hook.name.as_str(), "added_by": hook.added_by.as_str(), "added_at": hook.added_at.0});
             ("Hooks", json!({"reason": 0, "items": hooks.iter().map(item).collect::<Value>()}))
@@ -248,7 +252,7 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
         }),
         "Sent" | "Accepted" | "Queued" | "Conversations" | "Devices" | "Done" | "Group" | "Roster"
         | "Receipts" | "Settings" | "QuietHours" | "Presences" | "KeyLog" | "KeyEventBytes"
-        | "DeviceList" | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket"
+        | "DeviceList" | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket" | "Pins"
         | "Hooks" => ServerFrame::Answer(fields.request(), answer_from_json(name, &fields)),
         "Gap" => ServerFrame::Gap(Gap { first: fields.offset("first"), last: fields.offset("last") }),
         "PageEnd" => ServerFrame::PageEnd(PageEnd {
@@ -345,6 +349,20 @@ fn answer_from_json(name: &str, fields: &Fields<'_>) -> Answer {
         }
         "Settings" => Answer::Settings(fields.settings()),
         "Presences" => Answer::Presence(fields.list("items").map(|item| presence_from_json(&item)).collect()),
+        "Pins" => {
+            let pin = |item| {
+                let item = Fields(item);
+                iris_types::Pin::new(
+                    Seq(item.u64("seq")),
+                    iris_types::MessageId::from_bytes(item.array("id")).unwrap(),
+                )
+            };
+            let items = fields.0["items"].as_array().unwrap().iter().map(pin).collect();
+            Answer::Pins(iris_types::Pins {
+                conversation: ConversationId(fields.array("conversation")),
+                items,
+            })
+        }
         "Hooks" => {
             let hook = |item: Fields<'_>| {
                 let name = HookName::new(item.text("name")).unwrap();

@@ -47,6 +47,14 @@ impl AdminSocket {
                 if has_key { format!("the link of {user} has its key") } else { WITHOUT_KEY.to_owned() }
             }
             AccountChange::SetRole { role } => set_role(shell, user, role.parse()?).await?,
+            AccountChange::SetColleague { is_colleague } => {
+                users::set_colleague(shell, user, is_colleague).await.map_err(about(user))?;
+                if is_colleague {
+                    format!("{user} may join open groups")
+                } else {
+                    format!("{user} may not join open groups, but stays in those that they have joined")
+                }
+            }
             AccountChange::Rename { name } => {
                 users::rename(shell, user, name.parse()?).await.map_err(about(user))?;
                 format!("{user} has the new display name")
@@ -172,9 +180,11 @@ async fn first_owner(shell: &Shell<'_>, user: &UserId, name: Option<DisplayName>
     let listed = directory::page(shell, None).await.complete()?;
     let is_alone = listed.iter().all(|other| other == user);
     match shell.summary(user).await {
-        Err(AccountRefusal::NoAccount) if is_alone => {
-            Ok(Invitee::New { name: name.unwrap_or_else(|| user.into()), role: Role::Owner })
-        }
+        Err(AccountRefusal::NoAccount) if is_alone => Ok(Invitee::New {
+            name: name.unwrap_or_else(|| user.into()),
+            role: Role::Owner,
+            is_colleague: true,
+        }),
         Ok(Summary {
             role: Role::Owner,
             is_suspended: false,

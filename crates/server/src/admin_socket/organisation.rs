@@ -5,7 +5,7 @@ use iris_admin::cells::is_before_upgrade;
 use iris_admin::entrance::{Entrance as _, Failure};
 use iris_admin::messages::organisation::OrganisationRequest;
 use iris_admin::organisation::{Change, Settings};
-use iris_admin::ownerless;
+use iris_admin::{open_groups, ownerless};
 use iris_types::{ConversationId, UserId};
 
 use super::AdminSocket;
@@ -31,6 +31,21 @@ impl AdminSocket {
             OrganisationRequest::Members { group, after } => {
                 let after = after.as_deref().map(UserId::new).transpose()?;
                 serde_json::to_string(&ownerless::members(shell, group_of(&group)?, after).await?)?
+            }
+            OrganisationRequest::OpenGroups { after } => {
+                let after = after.as_deref().map(group_of).transpose()?;
+                serde_json::to_string(&open_groups::list(shell, &iris_types::everybody(), after).await?)?
+            }
+            OrganisationRequest::SetDefaultGroup { group, is_default } => {
+                open_groups::set_default(shell, &self.settings, group_of(&group)?, is_default).await?;
+                let joins = if is_default { "join" } else { "no longer join" };
+                format!("new colleagues {joins} {group}")
+            }
+            OrganisationRequest::AddColleagues { group, after } => {
+                let after = after.as_deref().map(UserId::new).transpose()?;
+                serde_json::to_string(
+                    &open_groups::add_colleagues(shell, group_of(&group)?, after.as_ref()).await?,
+                )?
             }
             OrganisationRequest::Stranded { address, after } => {
                 let after = after.as_deref().map(UserId::new).transpose()?;
@@ -66,6 +81,7 @@ impl AdminSocket {
 }
 
 fn group_of(text: &str) -> Result<ConversationId> {
-    ConversationId::parse(text)
-        .map_err(|_| anyhow!("a group has 32 hexadecimal digits, as `iris admin ownerless` prints them"))
+    ConversationId::parse(text).map_err(|_| {
+        anyhow!("a group has 32 hexadecimal digits, as `iris admin open-groups` and `ownerless` print them")
+    })
 }

@@ -219,6 +219,8 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
 fn warn_of_damage(revocation: &Revocation) {
     if let Revoked::Hook { group, .. } = &revocation.revoked {
         tracing::error!(%group, "the removal of a webhook waits until its group's data are repaired; all webhooks are refused until `iris repair` or a restart repeats it");
+    } else if let Revoked::OpenGroup(group) = &revocation.revoked {
+        tracing::error!(%group, "the closing of a group waits until its data are repaired; all webhooks are refused until `iris repair` or a restart repeats it");
     } else {
         tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired; the user is refused until `iris repair` or a restart repeats it");
     }

@@ -49,6 +49,8 @@ pub struct Provider {
     /// `true` if a visit re-authenticates although the provider does not ask the user anew.
     #[serde(default)]
     pub(crate) confirm_by_visit: bool,
+    /// `true` if the provider's users may join open groups. `None` goes by the limits of new accounts.
+    pub(crate) colleagues: Option<bool>,
     /// PEM file with the certificates that verify the provider. `None` selects those of the system.
     pub(crate) ca_file: Option<PathBuf>,
 }

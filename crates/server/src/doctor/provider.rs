@@ -54,8 +54,11 @@ pub fn examine_providers(config: &Config, browser: Option<Browser>) -> Result<Ve
 pub(super) fn unlimited_creation(section: &Provider) -> Option<Finding> {
     let is_unlimited =
         section.create && section.create_domains.is_empty() && section.create_groups.is_empty();
-    let seen =
-        format!("anybody who can sign in at {} gets one, and sees the names of all users", section.name);
+    let open_groups = if section.colleagues == Some(true) { "and may join" } else { "but may not join" };
+    let seen = format!(
+        "anybody who can sign in at {} gets one, and sees the names of all users, {open_groups} open groups",
+        section.name
+    );
     is_unlimited.then(|| Finding::warning("new accounts", seen, Advice::LimitCreation))
 }
 

@@ -81,6 +81,9 @@ pub(super) fn change(content: &Content, quote: impl Fn(&Reference) -> String) ->
             format!("has reacted: {}\n      ↳ to {}", excerpt(&emoji.join(" ")), quote(target))
         }
         Content::Deletion { target } => format!("has deleted {}", unknown(target)),
+        Content::Pin { target, is_on } => {
+            format!("has {} {}", if *is_on { "pinned" } else { "unpinned" }, quote(target))
+        }
         Content::Timer { lifetime: Some(seconds), .. } => {
             format!("has set new messages to disappear after {}", duration(*seconds))
         }

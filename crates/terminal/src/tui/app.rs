@@ -11,6 +11,8 @@ mod keys;
 mod losses;
 mod messages;
 mod names;
+mod open_groups;
+mod pins;
 mod presence;
 mod quiet;
 mod reports;
@@ -346,9 +348,11 @@ impl App {
         thread.follow(message, &self.me);
         thread.newest = thread.newest.max(message.seq);
         thread.typing.remove(&message.from);
-        let is_change = Change::from_body(&message.body).is_ok();
+        let change = Change::from_body(&message.body);
+        let is_change = change.is_ok();
         if message.from != self.me {
-            if message.seq > thread.read {
+            let is_request_to_join = matches!(&change, Ok(Change::Invited(user)) if *user == message.from);
+            if message.seq > thread.read && !is_request_to_join {
                 thread.unread += 1;
             }
             let details = Details::of(&message.body, message.sent_at);

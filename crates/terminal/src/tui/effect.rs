@@ -24,6 +24,10 @@ pub(super) enum Effect {
     Mentions,
     /// List the files of a conversation, as for a search.
     Gallery(Target),
+    /// Read these pinned messages, for [`super::app::App::pins_found`].
+    Pins(Target, Vec<iris_client::Pin>),
+    /// List the open groups for [`super::app::App::open_groups_found`], which joins the one with this title.
+    OpenGroups(Option<String>),
     EndSearch(QueryNumber),
     SendFile {
         to: Target,
@@ -89,9 +93,12 @@ pub(super) enum Purpose {
     },
     Group(ConversationId),
     Roster(ConversationId),
+    /// Open a group to all colleagues.
+    Opening(ConversationId),
     /// Read the members of a group, for the completion of mentions.
     Members,
     Hooks,
+    Pins,
     Devices,
     Settings,
     /// Make a change that the user has requested, such as muting a conversation. The text is the notice shown on

@@ -84,6 +84,7 @@ fn describe_change(change: &Change, by: &UserId, me: &UserId) -> String {
     let own = by == me;
     match change {
         Change::Created(title) => t!("change-created", by = by, own = own, title = title.as_str()),
+        Change::Invited(user) if user == by => t!("change-asked", by = by, own = own),
         Change::Invited(user) => t!("change-invited", by = by, own = own, user = user, is_me = user == me),
         Change::Added(user) => t!("change-added", by = by, own = own, user = user, is_me = user == me),
         Change::Joined => t!("change-joined", by = by, own = own),
@@ -95,6 +96,7 @@ fn describe_change(change: &Change, by: &UserId, me: &UserId) -> String {
         Change::Role(role, user) => {
             t!("change-role", by = by, own = own, user = user, is_me = user == me, role = role.name())
         }
+        Change::Policy(policy) if policy.is_open() => t!("change-opened", by = by, own = own),
         Change::Policy(_) => t!("change-policy", by = by, own = own),
     }
 }

@@ -8,8 +8,7 @@ use iris_client::{ConversationId, Hit, Item, QueryNumber, Timestamp};
 #[derive(Debug, Default)]
 pub(super) struct Search {
     pub(super) text: String,
-    /// `true` if the hits are the files of a conversation.
-    pub(super) is_gallery: bool,
+    pub(super) listing: Listing,
     /// Number of the query while further hits can come.
     pub(super) query: Option<QueryNumber>,
     pub(super) hits: Vec<Hit>,
@@ -17,6 +16,15 @@ pub(super) struct Search {
     pub(super) selected: usize,
     /// The device lacks history from before this time.
     pub(super) since: Option<Timestamp>,
+}
+
+/// The kind of the hits.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Listing {
+    #[default]
+    Matches,
+    Files,
+    Pins,
 }
 
 impl Search {

@@ -12,7 +12,7 @@ use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 56] = [
+const COMMANDS: [(&str, &str); 61] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -40,8 +40,9 @@ const COMMANDS: [(&str, &str); 56] = [
     ("unmute", ""),
     ("mentions", "on|off"),
     ("quiet", "[22:00-07:00|8h|off]"),
-    ("pin", ""),
-    ("unpin", ""),
+    ("pin", "[message]"),
+    ("unpin", "[message]"),
+    ("pins", ""),
     ("archive", ""),
     ("unarchive", ""),
     ("archived", ""),
@@ -50,6 +51,8 @@ const COMMANDS: [(&str, &str); 56] = [
     ("blocked", ""),
     ("report", "[COMMENT]"),
     ("group", "TITLE: USER USER ..."),
+    ("browse", ""),
+    ("join", "TITLE"),
     ("members", ""),
     ("invite", "USER"),
     ("add", "USER"),
@@ -60,6 +63,8 @@ const COMMANDS: [(&str, &str); 56] = [
     ("describe", "TEXT"),
     ("role", "USER member|admin|owner"),
     ("policy", "NAME NAME ..."),
+    ("access", "open|closed"),
+    ("share", "history"),
     ("webhook", "[add|remove NAME]"),
     ("settings", ""),
     ("set", "receipts|typing on|off, lastseen everybody|contacts|nobody"),
@@ -92,6 +97,7 @@ pub(super) enum MessageCommand {
     React(String),
     /// Votes for exactly these options of a poll, of which the first is 0.
     Vote(Vec<usize>),
+    Pin(bool),
     Edit,
     Delete,
     /// Sends a copy with this comment to the administrators.
@@ -119,6 +125,9 @@ pub(super) enum SlashCommand {
     Quiet(QuietCommand),
     Search(String),
     Gallery,
+    Pins,
+    /// Lists the open groups, or joins the one with this title.
+    OpenGroups(Option<String>),
     Message(MessageCommand),
     Poll(String),
     File {
@@ -232,6 +241,11 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "resend" => Ok(SlashCommand::Resend),
         "discard" => Ok(SlashCommand::Discard),
         "mute" | "unmute" => Ok(SlashCommand::Flag { mask: Flags::MUTED, on: name == "mute" }),
+        "pin" | "unpin" if rest == "message" => Ok(SlashCommand::Message(MessageCommand::Pin(name == "pin"))),
+        "pins" => Ok(SlashCommand::Pins),
+        "browse" => Ok(SlashCommand::OpenGroups(None)),
+        "join" if rest.is_empty() => Err(usage(name)),
+        "join" => Ok(SlashCommand::OpenGroups(Some(rest.to_owned()))),
         "pin" | "unpin" => Ok(SlashCommand::Flag { mask: Flags::PINNED, on: name == "pin" }),
         "archive" | "unarchive" => Ok(SlashCommand::Flag { mask: Flags::ARCHIVED, on: name == "archive" }),
         "archived" => Ok(SlashCommand::Archived),
@@ -272,6 +286,12 @@ fn change(name: &str, rest: &str) -> Result<GroupChange, String> {
         "remove" => GroupChange::Remove(user(rest)?),
         "accept" => GroupChange::Accept,
         "leave" => GroupChange::Leave,
+        // Opening gives the whole history away for good, so the user has to read that first.
+        "access" if rest == "open" => return Err(t!("confirm-opening")),
+        "access" if rest == "open yes" => GroupChange::SetOpen(true),
+        "access" if rest == "closed" => GroupChange::SetOpen(false),
+        "share" if rest == "history" => GroupChange::ShareHistory,
+        "access" | "share" => return Err(usage(name)),
         "title" => GroupChange::Rename(title(rest)?),
         "describe" => GroupChange::Describe(GroupDescription::new(rest).map_err(|error| error.to_string())?),
         "role" => {

@@ -20,6 +20,8 @@ pub(super) struct Thread {
     pub(super) target: Target,
     pub(super) title: String,
     pub(super) standing: MembershipStatus,
+    /// `true` if the last invitation of the user that was seen is their own request to join.
+    has_asked: bool,
     pub(super) flags: Flags,
     pub(super) read: Seq,
     pub(super) unread: u64,
@@ -105,6 +107,7 @@ impl Thread {
             target,
             title,
             standing: MembershipStatus::Member,
+            has_asked: false,
             flags: Flags::default(),
             read: Seq::default(),
             unread: 0,
@@ -175,11 +178,21 @@ impl Thread {
 
     /// Shows the newest item of the timeline in the list.
     pub(super) fn set_preview(&mut self, last: Option<&Item>, me: &UserId) {
+        if let Some(Item { kind: ItemKind::Change(body), from, .. }) = last
+            && Change::from_body(body) == Ok(Change::Invited(me.clone()))
+        {
+            self.has_asked = from == me;
+        }
         self.preview_from = last.map(|item| item.from.clone());
         self.preview = last.map(|item| sentence(item, me, true)).unwrap_or_default();
         if let Some(item) = last.filter(|item| item.kind != ItemKind::Lost) {
             self.last_at = item.sent_at;
         }
+    }
+
+    /// Returns `true` while the user waits to be let into an open group.
+    pub(super) fn is_asking(&self) -> bool {
+        self.standing == MembershipStatus::Invited && self.has_asked
     }
 
     /// Updates `standing`, if the message reports that the user `me` joined or left the group, or was invited, added or
@@ -189,7 +202,10 @@ impl Thread {
         self.standing = match Change::from_body(&message.body) {
             Ok(Change::Joined) if by_me => MembershipStatus::Member,
             Ok(Change::Added(user)) if user == *me => MembershipStatus::Member,
-            Ok(Change::Invited(user)) if user == *me => MembershipStatus::Invited,
+            Ok(Change::Invited(user)) if user == *me => {
+                self.has_asked = by_me;
+                MembershipStatus::Invited
+            }
             Ok(Change::Removed(user)) if user == *me => MembershipStatus::Gone,
             Ok(Change::Left(_)) if by_me => MembershipStatus::Gone,
             _ => return,

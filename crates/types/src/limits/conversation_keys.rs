@@ -75,3 +75,18 @@ pub const RE_KEY_PERIODS: [(usize, u64, u32); 3] = [
 ];
 /// Least age in milliseconds at which a key epoch gets a regular re-key if every member has a box.
 pub const BOXED_RE_KEY_MS: u64 = 7 * 24 * 3_600_000;
+
+/// Maximum number of users who have asked to join, and whom one key event admits.
+pub const ASKERS_PER_RE_KEY_MAX: usize = 32;
+/// Pages that a client reads for one list of the open groups.
+pub const OPEN_GROUP_PAGES_MAX: usize = 1_000;
+/// Time for which a device waits before it lets in those who have asked to join, so that one key event serves several.
+pub const ASKERS_GATHER_MS: u64 = 300;
+/// Time between the turns of the devices that could let somebody in. Each turn has twice as many devices as the one before.
+pub const ADMISSION_TURN_MS: u64 = 1_000;
+/// Time for which a device leaves an admission to another one that has just made a key event.
+pub const ADMISSION_YIELD_MS: u64 = 5_000;
+/// Time for which a user who has just been let in waits for the key event with the history, instead of asking for keys.
+pub const ENTRY_WAIT_MS: u64 = 30_000;
+/// Maximum number of users who get history boxes in one key event. Their boxes have at most 800 KB.
+pub const HISTORY_RECIPIENTS_MAX: usize = 128;

@@ -39,3 +39,9 @@ pub const FILE_PART_BYTES: usize = 1_024 * 1_024;
 pub const THUMBNAIL_BYTES_MAX: usize = 16 * 1_024;
 /// Maximum number of pixels of a picture that a device decodes.
 pub const PICTURE_PIXELS_MAX: u64 = 50_000_000;
+/// Maximum number of pinned messages in a conversation. A further one takes the place of the one that was pinned first.
+pub const PINS_MAX: usize = 16;
+/// Maximum size of the picture of a user or a group.
+pub const PICTURE_BYTES_MAX: usize = 32 * 1_024;
+/// Maximum width and height of such a picture, so that a small file cannot fill a reader's memory.
+pub const PICTURE_SIDE_MAX: u16 = 512;

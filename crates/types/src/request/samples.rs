@@ -49,6 +49,8 @@ impl Request {
             Self::ChangeGroup(ChangeGroup { id, group, change: GroupChange::Invite(bob.clone()) }),
             Self::ReadGroup { group },
             Self::ReadRoster(ReadRoster { group, after: after.clone(), limit }),
+            Self::ListAskers(ReadRoster { group, after: after.clone(), limit }),
+            Self::ReadPins(target.clone()),
             Self::MarkRead(MarkRead { target: target.clone(), up_to: seq }),
             Self::ReadReceipts(ReadReceipts { target: target.clone(), seq, after, limit }),
             Self::SetFlags(SetFlags { target: target.clone(), mask: Flags::MUTED, values: Flags::MUTED }),

@@ -18,6 +18,7 @@ use super::sign_on::{RefreshToken, SignOnStatus};
 use super::state::{Credential, DisplayName, LinkMaker};
 use super::summary::{Standing, Summary};
 use crate::hooks::HookDetails;
+use crate::open_group::OpenGroup;
 use crate::rows::FileRow;
 
 /// Answer to an [`super::AccountCall`].
@@ -119,6 +120,14 @@ pub enum AccountAnswer {
         hooks: Vec<HookDetails>,
     },
     Standing(Standing),
+    /// `is_decided` is `false` if only the origin of the account tells if the user is a colleague.
+    Colleague {
+        is_colleague: bool,
+        is_decided: bool,
+        awaits_default_groups: bool,
+    },
+    /// `None` for a group that nobody can ask to join.
+    OpenGroup(Option<OpenGroup>),
     /// Files that a scan has found. `next` continues it.
     Files {
         files: Vec<ListedFile>,

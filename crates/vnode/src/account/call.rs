@@ -10,6 +10,7 @@ use iris_types::{CellId, ConversationId, DeviceId, DeviceLabel, Format, MessageI
 use super::audit::{AuditEntry, AuditId};
 use super::bot::{BotCall, ERASURE_BY_BOTS, ManagerCall};
 use super::cell_call::CellCall;
+use super::colleague::ColleagueCall;
 use super::directory::DirectoryEntry;
 use super::files::{FileCall, FileCursor, ListedFile};
 use super::groups::GroupCursor;
@@ -22,6 +23,7 @@ use super::sign_on_call::SignOnCall;
 use super::state::{Credential, DisplayName, LinkMaker, PASSKEY_LABELS, Passkey, PasswordHash, SecretHash};
 use super::token_session::{PresentedToken, UNLOCK_ONLY};
 use crate::hooks::HookCall;
+use crate::picture::PictureCall;
 use crate::stored_hook::TENURES;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
@@ -171,6 +173,16 @@ pub enum AccountCall {
     ListGroupsEver { after: Option<ConversationId> },
     /// Reads if the user is still with the organisation.
     ReadStanding,
+    /// Reads or decides if the user is a colleague.
+    Colleague(ColleagueCall),
+    /// Reads an open group, and the user's relation to it.
+    ReadOpenGroup { group: ConversationId },
+    /// Asks to join an open group for a colleague who has never been in it. `id` is that of the message which tells the members.
+    JoinDefaultGroup { group: ConversationId, id: MessageId },
+    /// Reads or changes the user's picture. The edge has checked who asks.
+    Picture(PictureCall),
+    /// Reads or changes the picture of a group as this user.
+    GroupPicture { group: ConversationId, call: PictureCall },
 }
 
 /// A user's change of the own credentials.
@@ -220,6 +232,13 @@ impl AccountCall {
             | Self::ChangeCredentials { change: CredentialChange::SetDerivedPassword { .. }, .. } => {
                 Format::WRAPS
             }
+            Self::Colleague(_)
+            | Self::ReadOpenGroup { .. }
+            | Self::JoinDefaultGroup { .. }
+            | Self::InCell {
+                call: CellCall::IndexOpenGroup { .. } | CellCall::ReadOpenGroups { .. }, ..
+            } => Format::OPEN_GROUPS,
+            Self::Picture(_) | Self::GroupPicture { .. } => Format::PICTURES,
             Self::RetireDevice { .. } => Format::REVOCATION_CAUSES,
             Self::Rename { .. } | Self::RenameSelf { .. } => Format::NAME_CHANGES,
             // These only read, and came with the same format.
@@ -265,6 +284,12 @@ impl AccountCall {
             return call.is_for_cores();
         }
         if let Self::InCell { call, .. } = self {
+            return call.is_for_operators();
+        }
+        if let Self::Picture(call) | Self::GroupPicture { call, .. } = self {
+            return matches!(call, PictureCall::Remove);
+        }
+        if let Self::Colleague(call) = self {
             return call.is_for_operators();
         }
         if let Self::Bot(call) = self {
@@ -316,6 +341,8 @@ impl AccountCall {
         !matches!(
             self,
             Self::ReadProfile
+                | Self::Colleague(ColleagueCall::Read)
+                | Self::Picture(PictureCall::Read { .. })
                 | Self::ListGroupsEver { .. }
                 | Self::ReadStanding
                 | Self::ReadSummary
@@ -372,6 +399,12 @@ impl AccountCall {
                 | Self::Rename { .. }
                 | Self::RenameSelf { .. }
                 | Self::AddHandleKey { .. }
+                | Self::Picture(PictureCall::Set { .. })
+                | Self::Colleague(
+                    ColleagueCall::Set { is_colleague: true }
+                        | ColleagueCall::Welcome
+                        | ColleagueCall::Settle { .. }
+                )
                 | Self::Bot(
                     BotCall::Create { .. } | BotCall::AddKey { .. } | BotCall::SetManager { bot: Some(_) }
                 )

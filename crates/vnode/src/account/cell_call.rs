@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::{InvalidName, UserId};
+use iris_types::{ConversationId, InvalidName, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DIRECTORY_HOME;
@@ -87,6 +87,14 @@ pub enum CellCall {
         manager: Option<UserId>,
         after: Option<UserId>,
     },
+    /// Adds a group to the [index](crate::open_group) of those that may be open.
+    IndexOpenGroup {
+        group: ConversationId,
+    },
+    /// Reads the first groups of that index behind `after`. The page is full unless it is the last.
+    ReadOpenGroups {
+        after: Option<ConversationId>,
+    },
 }
 
 /// A single row that a cell keeps for itself, in the table UserKeys. Its key is `&`, 1, and its number.
@@ -140,6 +148,7 @@ impl CellCall {
                 | Self::Record { .. }
                 | Self::List { .. }
                 | Self::Index { .. }
+                | Self::IndexOpenGroup { .. }
                 | Self::WriteRow { .. }
                 | Self::WriteExternalId { .. }
                 | Self::Place { .. }
@@ -153,6 +162,7 @@ impl CellCall {
             Self::ReadSettings
                 | Self::ReadUsers { .. }
                 | Self::Search { .. }
+                | Self::ReadOpenGroups { .. }
                 | Self::ReadExternalId { .. }
                 | Self::WriteExternalId { .. }
         )

@@ -6,7 +6,8 @@
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
 //!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1;
 //!             17: optional sign-on; 18: unlock-only 1; 19: made by a token 1; 20: makers of API keys;
-//!             21: optional label of each credential; 22: optional display name at the provider
+//!             21: optional label of each credential; 22: optional display name at the provider;
+//!             23: optional decision: colleague 1 · date · awaits default groups 1
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -126,6 +127,8 @@ mod call;
 mod cell_call;
 mod hooks;
 mod notifications;
+mod open_groups;
+mod pictures;
 mod sign_on;
 
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
@@ -169,7 +172,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
     tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot, sign_on, is_unlock_only,
-    is_made_by_token, key_makers);
+    is_made_by_token, key_makers, colleague);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -235,6 +238,7 @@ impl Account {
         put_unless_default(&mut bytes, 20, &self.key_makers);
         put_unless_default(&mut bytes, 21, &labels_of(&self.credentials));
         put_unless_default(&mut bytes, 22, &self.sign_on.as_ref().and_then(|sign_on| sign_on.name.clone()));
+        put_unless_default(&mut bytes, 23, &self.colleague);
         bytes.into()
     }
 
@@ -271,6 +275,7 @@ impl Account {
         if let Some(sign_on) = &mut account.sign_on {
             sign_on.name = name_at_provider;
         }
+        account.colleague = read_or_default(&mut tagged, 23)?;
         tagged.end()?;
         Ok(account)
     }

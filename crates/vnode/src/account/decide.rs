@@ -4,6 +4,7 @@
 //! refused call changes nothing.
 
 mod bots;
+mod colleague;
 mod credentials;
 mod invitation;
 mod links;
@@ -20,7 +21,6 @@ use iris_server_limits::{
     DEVICE_CODE_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS, SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX,
     SESSIONS_ENDED_MAX, TOKEN_AHEAD_MS_MAX,
 };
-use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp};
 
@@ -128,6 +128,7 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
         AccountCall::ReadSummary => deciding.summary(),
         AccountCall::UseToken { token, session_for } => deciding.use_token(&token, session_for),
         AccountCall::ReadStanding => Ok(AccountAnswer::Standing(Standing::of(state, deciding.now))),
+        AccountCall::Colleague(call) => deciding.colleague_call(call),
         AccountCall::Bot(call) => deciding.bot_call(call),
         AccountCall::AsManager { bot, call } => deciding.manager_call(bot, call),
         // The worker carries out all other calls, because they are not about the account alone.
@@ -153,7 +154,7 @@ impl Deciding<'_> {
     /// back-end has no account, and could otherwise be taken over. The caller has to store the account.
     fn create_account(&mut self, name: DisplayName) -> Decided<&mut Account> {
         let user = self.situation.user;
-        if self.state.is_known() || user.as_str() == NOTICE_AUTHOR {
+        if self.state.is_known() || iris_types::is_reserved(user) {
             return Err(AccountRefusal::Exists);
         }
         if user.as_bytes().iter().any(u8::is_ascii_uppercase) {

@@ -10,6 +10,7 @@
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
 //! - [`Bot`], [`ApiKey`], [`Manager`]: bots, their keys, and the users whom they manage.
 //! - [`SignOn`], [`SignOnCall`]: the connection to a provider of single sign-on.
+//! - [`ColleagueDecision`]: who may join open groups.
 //! - [`Recovery`]: the wraps of the recovery key.
 //! - [`CellCall`], [`Shard`], [`AuditEntry`]: the user directory and the audit log of a cell.
 //! - [`Weights`]: the cell of its region in which a user belongs.
@@ -21,6 +22,7 @@ mod bot;
 mod call;
 mod cell_call;
 mod codec;
+mod colleague;
 mod decide;
 mod directory;
 mod erase;
@@ -53,6 +55,7 @@ pub use bot::{
 pub use call::{AccountCall, CredentialChange, NewSession};
 pub use cell_call::{CellCall, CellRow};
 pub(crate) use codec::Field;
+pub use colleague::{ColleagueCall, ColleagueDecision};
 pub use decide::{Decision, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
 pub(crate) use erase::erase;

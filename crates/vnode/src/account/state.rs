@@ -10,6 +10,7 @@ use iris_server_limits::{
 use iris_types::{DeviceId, DeviceLabel, Format, Timestamp, UserId, hidden_text};
 
 use super::bot::{ApiKey, Bot, KeyMaker, Manager};
+use super::colleague::ColleagueDecision;
 use super::recovery::Recovery;
 use super::role::Role;
 use super::sign_on::SignOn;
@@ -58,6 +59,8 @@ pub struct Account {
     pub is_made_by_token: bool,
     /// The origins of a bot's API keys.
     pub key_makers: Vec<KeyMaker>,
+    /// `None` if the origin of the account decides: see [`Self::is_colleague`].
+    pub colleague: Option<ColleagueDecision>,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -218,16 +221,20 @@ impl Account {
             is_unlock_only: false,
             is_made_by_token: false,
             key_makers: Vec::new(),
+            colleague: None,
         }
     }
 
-    /// Removes link, credentials, provider, sessions, role, manager and API keys, so that the user needs a new link or key.
+    /// Removes link, credentials, provider, sessions, role, manager, API keys and the right to join open groups, so that the user needs a new link or key.
     pub fn withdraw_access(&mut self) {
         (self.link, self.sessions) = (None, Vec::new());
         self.set_credentials(Vec::new());
         self.role = Role::Standard;
         self.sign_on = None;
         self.manager = None;
+        if let Some(decision) = &mut self.colleague {
+            (decision.is_colleague, decision.awaits_default_groups) = (false, false);
+        }
         if let Some(bot) = &mut self.bot {
             bot.keys.clear();
         }

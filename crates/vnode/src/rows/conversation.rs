@@ -10,11 +10,12 @@ use iris_types::{
 use super::build;
 use crate::codec::{
     Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_timer,
-    put_varint, read_timer,
+    put_varint, take_timer,
 };
 use crate::conversation::{Author, Direct, DirectMember, DirectMembers, Members, Side};
 use crate::group::{Group, GroupInfo, LastSent, Member};
 use crate::page::Row;
+use crate::stored_pins::StoredPins;
 
 /// First byte of a message row in a group, before the author's name. In a direct conversation, the first byte is the
 /// author's [`Side`], and no name follows.
@@ -262,10 +263,11 @@ pub fn direct_members_value(direct: &Direct) -> Bytes {
             bytes.put_u8(u8::from(side.blocks) | u8::from(side.was_suspended) << 1);
         }
         put_timer(bytes, direct.timer);
+        direct.pins.put(bytes);
     })
 }
 
-pub fn read_direct_members(value: Bytes) -> Result<(DirectMembers, Timer), Malformed> {
+pub fn read_direct_members(value: Bytes) -> Result<(DirectMembers, Timer, StoredPins), Malformed> {
     let mut reader = Reader::new(value, "direct members row");
     let mut side = || {
         let marks = ReceiptMarkers { delivered: reader.seq()?, read: reader.seq()? };
@@ -277,7 +279,11 @@ pub fn read_direct_members(value: Bytes) -> Result<(DirectMembers, Timer), Malfo
         }
     };
     let members = [side()?, side()?];
-    Ok((members, read_timer(reader.tagged())?))
+    let mut fields = reader.tagged();
+    let timer = take_timer(&mut fields)?;
+    let pins = StoredPins::take(&mut fields)?;
+    fields.end()?;
+    Ok((members, timer, pins))
 }
 
 /// Returns the range of keys of a conversation's rows in the table Conversations. Its messages are in the table
@@ -312,8 +318,11 @@ pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Membe
                 Some(_) => return Err(Malformed("users in a conversation's head")),
             };
             let [lower, higher] = names;
-            let (members, timer) = members.unwrap_or_default();
-            Ok((Members::Direct(Direct { lower, higher, last_ids: [None, None], members, timer }), last))
+            let (members, timer, pins) = members.unwrap_or_default();
+            Ok((
+                Members::Direct(Direct { lower, higher, last_ids: [None, None], members, timer, pins }),
+                last,
+            ))
         }
         (None, Some((last, None))) => {
             let group = read_roster(rows.collect())?;

@@ -25,8 +25,10 @@
 //! | UserKeys      | `&`, 0, shard 1, and so on              | [`crate::account::Shard`]; in four vnodes only |
 //! | UserKeys      | `&`, 1, number 1                        | [`crate::account::CellRow`]; in one vnode only |
 //! | UserKeys      | `&`, 2, hash 32                         | the user of an [`crate::account::ExternalId`]; in the same vnode only |
+//! | UserKeys      | `&`, 3, group 16                        | 1: the group was once [opened](crate::open_group); in the same vnode only |
+//! | UserKeys      | `&`, 4, group 16, part 1                | the group's [picture](crate::picture), in its vnode |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
-//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended); tagged field 1: timer |
+//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended); tagged field 1: timer, 6: [pins](crate::pins) |
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |

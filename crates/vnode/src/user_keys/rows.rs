@@ -9,6 +9,7 @@
 //! | 3                                        | number of shared values, each, ascending: name behind its length, size |
 //! | 4, name                                  | shared value |
 //! | 5, conversation 16, inverted key event 8 | record of the key backup |
+//! | 6, part 1                                | the user's [picture](crate::picture) |
 //!
 //! The bytes of a client are stored behind their length.
 

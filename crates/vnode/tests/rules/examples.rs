@@ -91,7 +91,9 @@ pub(crate) fn info() -> GroupInfo {
         created_at: Timestamp(NOW),
         request: [9; 16],
         timer: Timer::OFF,
+        pins: Default::default(),
         hooks: Vec::new(),
+        opened_at: Timestamp::default(),
     }
 }
 
@@ -127,7 +129,14 @@ pub(crate) fn direct() -> Direct {
         was_suspended: false,
     };
     let members = [side(5, 4, false), side(7, 6, true)];
-    Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members, timer: Timer::OFF }
+    Direct {
+        lower: user("a"),
+        higher: user("b"),
+        last_ids: [None, None],
+        members,
+        timer: Timer::OFF,
+        pins: Default::default(),
+    }
 }
 
 pub(crate) const SETTINGS: Settings =

@@ -61,7 +61,11 @@ impl Outcome {
     }
 }
 
-/// Parses `invite x`, `add x`, `remove x`, `accept`, `leave`, `rename x`, `describe x`, `role x admin` and `policy 3`.
+/// The request to join that `letin x` answers.
+pub(crate) const ASKED: Seq = Seq(10);
+
+/// Parses `invite x`, `add x`, `remove x`, `accept`, `leave`, `rename x`, `describe x`, `role x admin`, `policy 3`, `open`,
+/// `close`, `share`, `join` and `letin x`.
 pub(crate) fn change(text: &str) -> GroupChange {
     let words: Vec<&str> = text.split(' ').collect();
     match words[..] {
@@ -74,6 +78,11 @@ pub(crate) fn change(text: &str) -> GroupChange {
         ["describe", text] => GroupChange::Describe(GroupDescription::from_bytes(text.as_bytes()).unwrap()),
         ["role", name, role] => GroupChange::SetRole(user(name), Role::from_name(role).unwrap()),
         ["policy", bits] => GroupChange::SetPolicy(Policy::from_bits(bits.parse().unwrap()).unwrap()),
+        ["open"] => GroupChange::SetOpen(true),
+        ["close"] => GroupChange::SetOpen(false),
+        ["share"] => GroupChange::ShareHistory,
+        ["join"] => GroupChange::Join,
+        ["letin", name] => GroupChange::LetIn { user: user(name), asked: ASKED },
         _ => panic!("no change: {text}"),
     }
 }
@@ -185,7 +194,12 @@ impl Sample {
         let first = self.accepted.get(&id).filter(|_| self.commits);
         let accepted = first.filter(|first| first.message.author == Author::Member(user(who)));
         let is_id_taken = first.is_some() && accepted.is_none();
-        DedupLookup { accepted: accepted.cloned().map(Box::new), is_id_taken, ..DedupLookup::default() }
+        DedupLookup {
+            accepted: accepted.cloned().map(Box::new),
+            is_id_taken,
+            has_open_groups: true,
+            ..DedupLookup::default()
+        }
     }
 
     fn settle(&mut self, decision: Decision, before: &Memberships) -> Outcome {

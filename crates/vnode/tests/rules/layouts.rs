@@ -171,7 +171,7 @@ fn encoded_rows_decode_to_the_same_values() {
     assert_eq!(settings::decode(settings::encode(SETTINGS, None)), Ok((SETTINGS, None)));
     assert_eq!(
         rows::read_direct_members(rows::direct_members_value(&direct())),
-        Ok((direct().members, Timer::OFF))
+        Ok((direct().members, Timer::OFF, Default::default()))
     );
     assert_eq!(rows::split_inbox_key(&key), Some((&b"a"[..], Offset(9))));
     for part in [rows::ListRowKind::LastMessage, rows::ListRowKind::UserConversation] {

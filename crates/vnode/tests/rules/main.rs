@@ -19,6 +19,8 @@ mod logins;
 mod matrix;
 mod memberships;
 mod message_ids;
+mod open_groups;
+mod pins;
 mod quiet_times;
 mod streams_model;
 

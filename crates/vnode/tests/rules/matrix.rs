@@ -2,9 +2,10 @@
 
 use iris_types::request::{HistoryFrom, ReadHistory, ReadRoster};
 use iris_types::{ErrorCode, GroupChange, Policy, Target};
+use iris_vnode::read_roster::RosterPart;
 use iris_vnode::{read_group, read_history, read_roster};
 
-use crate::group::{Outcome, Sample, change};
+use crate::group::{ASKED, Outcome, Sample, change};
 use crate::user;
 
 /// Users who act: a stranger, the owner of another group, an invited user, a removed one, a member, an admin, the
@@ -12,7 +13,7 @@ use crate::user;
 const WHO: [&str; 7] = ["s", "x", "i", "r", "m", "a", "o"];
 
 /// `y` done, `=` no change, `-` not_member, `n` not_allowed, `u` unknown_member. Further users: n, a member; b, an
-/// admin; j, invited; q, removed; new, a stranger.
+/// admin; j, invited; q, removed; k, who has asked to join an open group; new, a stranger.
 const MATRIX: &str = "
     policy            change          s x  i r  m a o
     none              invite new      - -  - -  n y y
@@ -79,9 +80,28 @@ const MATRIX: &str = "
     open_history      accept          - -  y -  = = =
     critical          send            - -  - -  y y y
     critical          policy 0        - -  - -  n y y
+    none              open            - -  - -  n y y
+    none              close           - -  - -  n = =
+    none              share           - -  - -  n y y
+    none              join            - -  y -  = = =
+    none              letin j         - -  - -  n n n
+    open              join            y y  y n  = = =
+    open              open            - -  - -  n = =
+    open              close           - -  - -  n y y
+    open              share           - -  - -  n = =
+    open              letin k         - -  - -  y y y
+    open              letin j         - -  - -  = = =
+    open              add k           - -  - -  y y y
+    open              add j           - -  - -  n n n
+    open              remove k        - -  - -  n y y
+    open              policy 32       - -  - -  n = =
+    open              policy 0        - -  - -  n y y
 ";
 
 fn policy_of(name: &str) -> Policy {
+    if name == "open" {
+        return Policy::default().with_openness(true);
+    }
     let named = Policy::NAMES.iter().find(|(_, other)| *other == name);
     named.map_or(Policy::default(), |(policy, _)| *policy)
 }
@@ -95,6 +115,10 @@ fn sample(policy: Policy) -> Sample {
     }
     if policy != Policy::ADMINS_ADD {
         sample.act("o", &format!("policy {}", policy.bits())).seq();
+    }
+    if policy.is_open() {
+        sample.act("o", "open").seq();
+        assert_eq!(sample.act("k", "join").seq(), ASKED.0);
     }
     sample
 }
@@ -114,9 +138,13 @@ fn outcome(sample: &mut Sample, who: &str, what: &str) -> char {
     let read = match what {
         "send" => sample.send(who, "text").map(drop),
         "read group" => read_group::summary(one, &asker).map(drop),
-        "read roster" => {
-            read_roster::page(one, &asker, &ReadRoster { group: one.id, after: None, limit: 9 }).map(drop)
-        }
+        "read roster" => read_roster::page(
+            one,
+            &asker,
+            &ReadRoster { group: one.id, after: None, limit: 9 },
+            RosterPart::All,
+        )
+        .map(drop),
         "read history" => {
             let read = ReadHistory { with: Target::Group(one.id), from: HistoryFrom::Latest, limit: 9 };
             read_history::plan(one, &asker, &read).map(drop)
@@ -168,8 +196,12 @@ fn matrix_covers_every_change_and_policy() {
         GroupChange::Describe(_) => 6,
         GroupChange::SetRole(..) => 7,
         GroupChange::SetPolicy(_) => 8,
+        GroupChange::SetOpen(_) => 9,
+        GroupChange::ShareHistory => 10,
+        GroupChange::Join => 11,
+        GroupChange::LetIn { .. } => 12,
     };
-    let mut seen = [false; 9];
+    let mut seen = [false; 13];
     for line in MATRIX.trim().lines().skip(1) {
         let words: Vec<&str> = line.split_whitespace().collect();
         let what = words[1..words.len() - WHO.len()].join(" ");
@@ -177,6 +209,6 @@ fn matrix_covers_every_change_and_policy() {
             seen[number(&change(&what))] = true;
         }
     }
-    assert_eq!(seen, [true; 9]);
+    assert_eq!(seen, [true; 13]);
     assert!(Policy::NAMES.iter().all(|(_, name)| MATRIX.contains(name)));
 }

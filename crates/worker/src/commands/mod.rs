@@ -14,11 +14,13 @@ use iris_types::request::{
     SendMessage,
 };
 use iris_types::{
-    ChangeGroup, CreateGroup, DeviceId, ErrorCode, GroupChange, MessageId, Monotonic, PresenceTarget, UserId,
-    VnodeId,
+    ChangeGroup, CreateGroup, DeviceId, ErrorCode, GroupChange, MessageId, Monotonic, PresenceTarget,
+    Timestamp, UserId, VnodeId,
 };
 use iris_vnode::Author;
 use iris_vnode::message_ids::IdUse;
+use iris_vnode::picture::PictureCall;
+use iris_vnode::read_roster::RosterPart;
 use iris_vnode::removal::RemovalTarget;
 
 use crate::admin::{AdminCommand, AdminId};
@@ -122,6 +124,11 @@ pub(crate) enum UserCommand {
         reply_to: ReplyTo,
         by: Option<UserId>,
     },
+    /// Tells the vnode of a group if this user is a colleague.
+    CheckColleague {
+        reply_to: ReplyTo,
+        is_own_request: bool,
+    },
     /// Reports a committed message of a group for a notification, unless this user has blocked its author.
     Notify(Box<Arrival>),
     /// Tells the vnode of a conversation where this user is at home.
@@ -179,6 +186,8 @@ pub(crate) struct Location {
 /// Progress of the questions if the recipients of a command exist and are not suspended, and accept its author.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecipientCheck {
+    /// `true` if the question is about an open group. Only a clear yes then lets the command pass.
+    is_for_open_group: bool,
     /// Number of the command's recipients, in their order, that were asked.
     asked: usize,
     unanswered: usize,
@@ -200,7 +209,7 @@ pub(crate) enum ConversationCommand {
     Change(ChangeGroup),
     ReadHistory(ReadHistory),
     ReadGroup,
-    ReadRoster(ReadRoster),
+    ReadRoster(ReadRoster, RosterPart),
     /// Requests the members who have received and read a message. The second value is `true` if the caller sends read
     /// receipts, and may therefore see those of others.
     ReadReceipts(ReadReceipts, bool),
@@ -226,6 +235,13 @@ pub(crate) enum ConversationCommand {
     Post(Box<iris_vnode::hooks::Post>),
     /// Removes a webhook again after a restore. Its caller is that of a post.
     RevokeHook(HookHash),
+    /// Repeats the closing of a group at this date after a restore. Its caller is that of a post.
+    CloseAgain(Timestamp),
+    /// Describes an open group to the caller, who need not be in it.
+    ReadOpenGroup,
+    ReadPins,
+    /// Reads or changes the picture of a group for a user who need not be in it.
+    Picture(PictureCall),
     /// Reads or changes the webhooks for an operator. Its caller is that of a post.
     OperateHooks(iris_vnode::hooks::HookCall),
 }
@@ -240,7 +256,11 @@ impl ConversationCommand {
             Self::Change(_) => "change_group",
             Self::ReadHistory(_) => "read_history",
             Self::ReadGroup => "read_group",
-            Self::ReadRoster(_) => "read_roster",
+            Self::ReadRoster(_, RosterPart::All) => "read_roster",
+            Self::ReadRoster(_, RosterPart::Askers) => "list_askers",
+            Self::ReadOpenGroup => "read_open_group",
+            Self::ReadPins => "read_pins",
+            Self::Picture(_) => "group_picture",
             Self::ReadReceipts(..) => "read_receipts",
             Self::Block(_) => "block_user",
             Self::MarkSuspended => "mark_suspended",
@@ -259,7 +279,7 @@ impl ConversationCommand {
             Self::Post(_) => "post_notice",
             Self::OperateHooks(_) => "operate_hooks",
             // The author of notices is isolated until this command is done.
-            Self::RevokeHook(_) => ADMIN,
+            Self::RevokeHook(_) | Self::CloseAgain(_) => ADMIN,
         }
     }
 
@@ -277,9 +297,13 @@ impl ConversationCommand {
             | Self::ListHooks
             | Self::Post(_)
             | Self::RevokeHook(_)
+            | Self::CloseAgain(_)
             | Self::OperateHooks(_)
             | Self::ReadGroup
-            | Self::ReadRoster(_)
+            | Self::ReadRoster(..)
+            | Self::ReadOpenGroup
+            | Self::ReadPins
+            | Self::Picture(_)
             | Self::ReadReceipts(..)
             | Self::MarkSuspended
             | Self::ReadOverview(_)
@@ -305,7 +329,9 @@ impl ConversationCommand {
                     | Self::CreateFile(_)
                     | Self::Post(_)
                     | Self::RevokeHook(_)
+                    | Self::CloseAgain(_)
             )
+            || matches!(self, Self::Picture(call) if call.is_change())
             || matches!(self, Self::OperateHooks(call) if !matches!(call.action, iris_vnode::hooks::HookAction::Read))
     }
 
@@ -323,8 +349,12 @@ impl ConversationCommand {
             Self::ReadHistory(_)
             | Self::ListHooks
             | Self::RevokeHook(_)
+            | Self::CloseAgain(_)
             | Self::ReadGroup
-            | Self::ReadRoster(_)
+            | Self::ReadRoster(..)
+            | Self::ReadOpenGroup
+            | Self::ReadPins
+            | Self::Picture(_)
             | Self::ReadReceipts(..)
             | Self::Block(_)
             | Self::MarkSuspended
@@ -376,6 +406,7 @@ impl QueuedCommand {
             ConversationCommand::Change(change) => match &change.change {
                 GroupChange::Invite(user)
                 | GroupChange::Add(user)
+                | GroupChange::LetIn { user, .. }
                 | GroupChange::Remove(user)
                 | GroupChange::SetRole(user, _) => std::slice::from_ref(user),
                 _ => &[],
@@ -391,6 +422,7 @@ impl QueuedCommand {
             self.command,
             ConversationCommand::Post(_)
                 | ConversationCommand::RevokeHook(_)
+                | ConversationCommand::CloseAgain(_)
                 | ConversationCommand::OperateHooks(_)
         );
         (!is_of_hook).then_some(&self.caller.user)

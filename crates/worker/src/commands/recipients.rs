@@ -1,6 +1,7 @@
 //! Asks the vnodes of a command's recipients if they exist and are not suspended. [`iris_vnode::recipients`] has the rules.
 //! The new members of a group are also asked if they have blocked the command's author. Their own vnodes answer that, too, from
-//! the flag that their devices show.
+//! the flag that their devices show. A user who joins an open group is asked if they are a colleague instead. And before a
+//! group is opened, the same wait lets the index of open groups get its row.
 //!
 //! The command waits at the head of its queue, so the order of messages is kept. Each question is a relay, which is
 //! repeated if it is lost or its vnode moves.
@@ -15,7 +16,8 @@ use iris_server_limits::RECIPIENT_CHECKS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, RequestId};
 use iris_types::{ChangeGroup, ConversationId, ErrorCode, Format, GroupChange, Refusal, UserId};
-use iris_vnode::{Author, Conversation, Side, recipients};
+use iris_vnode::account::CellCall;
+use iris_vnode::{Author, Conversation, Side, open_group, recipients};
 
 use crate::answers::{after_commit, answer_caller, prove_ownership};
 use crate::commands::{
@@ -29,6 +31,7 @@ use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::relays::send::relay_to_user;
 use crate::relays::state::Origin;
+use crate::requests::cell_call::relay_cell_call;
 use crate::tasks::{Effect, Task};
 
 /// Finds out if the first queued command is for a user who does not exist or is suspended: the result is `true` then.
@@ -38,9 +41,32 @@ pub(super) fn find_unknown_user(
     slot: ConversationRef,
 ) -> LookupResult<bool> {
     let needs_check = vnodes.queued(slot, 0).is_some_and(|(state, front)| {
-        state.conversation.as_ref().is_some_and(|loaded| !users_to_check(cx, loaded, front).is_empty())
+        state.conversation.as_ref().is_some_and(|loaded| {
+            open_group_question(loaded, front).is_some() || !users_to_check(cx, loaded, front).is_empty()
+        })
     });
     if needs_check { continue_check(vnodes, cx, slot) } else { LookupResult::Known(false) }
+}
+
+/// The question that a change of an open group needs answered.
+enum OpenGroupQuestion<'a> {
+    Colleague(&'a UserId),
+    Index,
+}
+
+#[inline]
+fn open_group_question<'a>(
+    conversation: &Conversation,
+    pending: &'a QueuedCommand,
+) -> Option<OpenGroupQuestion<'a>> {
+    let ConversationCommand::Change(ChangeGroup { change, .. }) = &pending.command else {
+        return None; // Most commands are messages.
+    };
+    let group = conversation.group()?;
+    if open_group::needs_index(group, &pending.caller.user, change) {
+        return Some(OpenGroupQuestion::Index);
+    }
+    open_group::needed_colleague(group, &pending.caller.user, change).map(OpenGroupQuestion::Colleague)
 }
 
 #[inline]
@@ -81,7 +107,24 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
     let mut check = front.recipients.take().unwrap_or_default();
     check.is_unused_copy = false;
     let users = users_to_check(cx, loaded, front);
-    if check.unanswered == 0 && check.refusal.is_none() {
+    if let Some(question) = open_group_question(loaded, front) {
+        if !std::mem::replace(&mut check.is_for_open_group, true) && check.refusal.is_none() {
+            check.unanswered = 1;
+            check.first_later_command = cx.loading.next_pending;
+            let origin = Origin::Command { conversation, number: front.number, place: 0 };
+            match question {
+                OpenGroupQuestion::Index => {
+                    relay_cell_call(cx, origin, None, CellCall::IndexOpenGroup { group: loaded.id })
+                }
+                OpenGroupQuestion::Colleague(user) => {
+                    let is_own_request = *user == front.caller.user && !front.caller.is_operator();
+                    let question =
+                        |reply_to| Ephemeral::CheckColleague { reply_to, user: user.clone(), is_own_request };
+                    relay_to_user(cx, origin, user, question);
+                }
+            }
+        }
+    } else if check.unanswered == 0 && check.refusal.is_none() {
         let asks_block = matches!(front.author, Author::Member(_)) && cx.format >= Format::GROUP_BLOCKS;
         for (place, user) in users.iter().enumerate().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
@@ -170,6 +213,7 @@ pub(crate) fn recipient_checked(
     check.unanswered = check.unanswered.saturating_sub(1);
     match result.map_err(|refusal| refusal.code) {
         Ok(()) => {}
+        Err(code) if check.is_for_open_group => check.refusal = Some(code),
         Err(ErrorCode::NotAccepted) => check.blockers.extend(new_member.cloned()),
         // Such a server has asked only for the sake of blocks.
         Err(ErrorCode::UnknownUser) if new_member.is_some() && !cx.config.limits.refuses_unknown_users => {}

@@ -43,8 +43,11 @@ use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
 use crate::requests::hook_call::run_hook_call;
 use crate::requests::hooks::{decide_hook_change, decide_post, revoke_hook, run_list_hooks};
+use crate::requests::open_groups::{close_again, run_read_open_group};
+use crate::requests::pictures::run_group_picture;
 use crate::requests::read_group::{run_overview, run_read_group};
 use crate::requests::read_history::run_history;
+use crate::requests::read_pins::run_read_pins;
 use crate::requests::read_receipts::run_read_receipts;
 use crate::requests::read_roster::run_read_roster;
 use crate::requests::send_message::decide_send;
@@ -72,8 +75,10 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
             _ if is_refused => Readiness::Refused(Refusal::new(ErrorCode::DataCorrupt)),
             // It concerns only the rows of this cell, and has to work while no other cell can be reached.
             ConversationCommand::File(_) => Readiness::Ready(DedupLookup::default()),
-            // Only the group's home has recorded the removal, and it can reach no other cell during a restore.
-            ConversationCommand::RevokeHook(_) => Readiness::Ready(DedupLookup::default()),
+            // Only the group's home has recorded the revocation, and it can reach no other cell during a restore.
+            ConversationCommand::RevokeHook(_) | ConversationCommand::CloseAgain(_) => {
+                Readiness::Ready(DedupLookup::default())
+            }
             _ if !front.is_located => match locate(vnodes, cx, slot) {
                 Located::NeedsQuota => match check_creator(vnodes, cx, slot) {
                     Some(readiness) => readiness,
@@ -177,7 +182,13 @@ fn run_conversation_command(
         ConversationCommand::Change(change) => decide_change(vnodes, cx, slot, &caller, &change, lookups),
         ConversationCommand::ReadHistory(read) => run_history(vnodes, cx, slot, caller, &read),
         ConversationCommand::ReadGroup => run_read_group(vnodes, cx, slot, &caller),
-        ConversationCommand::ReadRoster(read) => run_read_roster(vnodes, cx, slot, &caller, &read),
+        ConversationCommand::ReadRoster(read, part) => {
+            run_read_roster(vnodes, cx, slot, &caller, &read, part)
+        }
+        ConversationCommand::ReadOpenGroup => run_read_open_group(vnodes, cx, slot, &caller),
+        ConversationCommand::ReadPins => run_read_pins(vnodes, cx, slot, &caller),
+        ConversationCommand::Picture(call) => run_group_picture(vnodes, cx, slot, &caller, call),
+        ConversationCommand::CloseAgain(closed_at) => close_again(vnodes, cx, slot, &caller, closed_at),
         ConversationCommand::ReadReceipts(read, shows_reads) => {
             run_read_receipts(vnodes, cx, slot, &caller, &read, shows_reads);
         }
@@ -304,6 +315,7 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 is_id_taken: is_id_taken || is_id_refused_to_another(vnodes, cx, slot),
                 has_author_ids: cx.format >= Format::AUTHOR_IDS,
                 has_mentions_of_all: cx.format >= Format::MENTIONS_OF_ALL,
+                has_open_groups: cx.format >= Format::OPEN_GROUPS,
                 previous_exists,
                 dedup_horizon,
                 is_device_revoked,

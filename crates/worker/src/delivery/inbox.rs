@@ -4,12 +4,12 @@
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::ConnectionId;
 use iris_types::{
-    ConversationId, ConversationState, ConversationTitle, GroupReceipt, InboxItem, MembershipStatus, Offset,
-    Position, Receipt, ReceiptMarkers, Seq, Settings, UserId, VnodeId,
+    Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle, GroupReceipt, InboxItem,
+    MembershipStatus, Offset, Position, Receipt, ReceiptMarkers, Seq, Settings, UserId, VnodeId,
 };
 use iris_vnode::deliver::NewEntry;
 use iris_vnode::events::{BorrowedEntry, GroupEntriesEvent, GroupEntry};
-use iris_vnode::{ChunkNumber, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
+use iris_vnode::{ChunkNumber, EntryBody, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
 
 use crate::answers::after_commit;
 use crate::context::Context;
@@ -254,7 +254,7 @@ pub(crate) fn append_group_entries(
     }
     cx.statistics.inbox_entries += entries.len() as u64;
     let StoredMessage { conversation, seq, sent_at, .. } = message;
-    let is_quiet = message.body.attributes().quiet;
+    let is_quiet = is_quiet(&message);
     let updates: Vec<(UserRef, ListUpdate)> = delivered
         .iter()
         .zip(&entries)
@@ -335,7 +335,22 @@ pub(crate) fn push_entry(
 /// That is so for the user's own messages and for quiet ones, because neither count as unread.
 #[inline]
 pub(crate) fn changes_user_conversation(message: &StoredMessage, user: &UserId) -> bool {
-    message.from == *user || message.body.attributes().quiet
+    message.from == *user || is_quiet(message)
+}
+
+/// Returns `true` for a quiet message, and for a request to join, which members need not look at either. Such a request
+/// counts as unread if only a reference to its body has come.
+#[inline]
+fn is_quiet(message: &StoredMessage) -> bool {
+    let is_request = |body: &Body| {
+        body.kind() == BodyKind::CHANGE
+            && matches!(Change::from_body(body), Ok(Change::Invited(user)) if user == message.from)
+    };
+    let body = match &message.body {
+        EntryBody::Copy(body) => Some(body),
+        EntryBody::Reference(reference) => reference.at_hand.as_ref(),
+    };
+    message.body.attributes().quiet || body.is_some_and(is_request)
 }
 
 impl Vnodes {

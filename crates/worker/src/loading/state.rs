@@ -126,6 +126,10 @@ pub(crate) struct TargetsRead {
 /// A page of users, audit entries, settings, groups or files that an account call asks for.
 #[derive(Debug)]
 pub(crate) enum Listing {
+    /// The index of the groups that may be open.
+    OpenGroups {
+        after: Option<iris_types::ConversationId>,
+    },
     /// Entries of the user directory of format 1.
     Users {
         after: Option<UserId>,
@@ -150,6 +154,8 @@ pub(crate) enum Listing {
         after: Option<iris_types::ConversationId>,
     },
     Row(CellRow),
+    /// One row of a picture.
+    Picture(std::ops::Range<bytes::Bytes>),
     /// The row that leads from a provider's user to an account.
     ExternalId(iris_vnode::account::ExternalId),
     /// The weights, by which a new user is then placed.

@@ -58,6 +58,8 @@ pub(crate) struct CachedUser {
     pub(crate) seen: Timestamp,
     /// Send quota: the number of messages that the user may still send. It refills at a fixed rate.
     pub(crate) send_quota: TokenBucket,
+    /// The number of open groups that the user may still ask to join.
+    pub(crate) joins: TokenBucket,
     pub(crate) typing_notices: TypingNotices,
     /// User conversations in memory. Boxed, so that an insertion moves few bytes.
     pub(crate) conversations: SmallMap<ConversationId, Box<CachedUserConversation>>,
@@ -169,6 +171,7 @@ impl CachedUser {
             watchers: BTreeMap::new(),
             seen: Timestamp(0),
             send_quota: TokenBucket::default(),
+            joins: TokenBucket::default(),
             typing_notices: TypingNotices::default(),
             conversations: SmallMap::default(),
             conversation_reads: UserConversationReads::default(),

@@ -45,6 +45,7 @@ const MEMBER_LEFT: u8 = 37;
 const MEMBER_FOUND: u8 = 38;
 const CHOSEN: u8 = 39;
 const CHECK_NEW_MEMBER: u8 = 40;
+const CHECK_COLLEAGUE: u8 = 41;
 
 /// A value that can be encoded and decoded as a field of an ephemeral message.
 trait Field: Sized {
@@ -105,6 +106,9 @@ pub(super) fn put(into: &mut Vec<u8>, message: &Ephemeral) -> u8 {
         Ephemeral::Request { asker, request } => (REQUEST, put!(into, asker, request)),
         Ephemeral::Answer { number, answer } => (ANSWER, put!(into, number, answer)),
         Ephemeral::CheckRecipient { reply_to, user } => (CHECK_RECIPIENT, put!(into, reply_to, user)),
+        Ephemeral::CheckColleague { reply_to, user, is_own_request } => {
+            (CHECK_COLLEAGUE, put!(into, reply_to, user, is_own_request))
+        }
         Ephemeral::CheckNewMember { reply_to, user, by } => {
             (CHECK_NEW_MEMBER, put!(into, reply_to, user, by))
         }
@@ -146,6 +150,9 @@ pub(super) fn read(kind: u8, from: &mut Reader) -> Result<Option<Ephemeral>, Mal
         SPREAD_TYPING => Ephemeral::SpreadTyping { to: get(from)?, typing: Arc::new(get(from)?) },
         REQUEST => Ephemeral::Request { asker: get(from)?, request: get(from)? },
         ANSWER => Ephemeral::Answer { number: get(from)?, answer: get(from)? },
+        CHECK_COLLEAGUE => {
+            Ephemeral::CheckColleague { reply_to: get(from)?, user: get(from)?, is_own_request: get(from)? }
+        }
         CHECK_RECIPIENT => Ephemeral::CheckRecipient { reply_to: get(from)?, user: get(from)? },
         CHECK_NEW_MEMBER => {
             Ephemeral::CheckNewMember { reply_to: get(from)?, user: get(from)?, by: get(from)? }
@@ -395,6 +402,19 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::RevokeHook { group, hash } } => {
                 put!(into, &23_u64, user, group, hash)
             }
+            Self::Groups { user, command: GroupCommand::ReadOpen { group } } => {
+                put!(into, &50_u64, user, group)
+            }
+            Self::Groups { user, command: GroupCommand::Picture { group, call } } => {
+                put!(into, &53_u64, user, group);
+                put_sized(into, &call.encode());
+            }
+            Self::Groups { user, command: GroupCommand::JoinDefault { group, id } } => {
+                put!(into, &51_u64, user, group, id)
+            }
+            Self::Groups { user, command: GroupCommand::CloseAgain { group, closed_at } } => {
+                put!(into, &52_u64, user, group, closed_at)
+            }
             Self::Groups { user, command: GroupCommand::Hooks(call) } => {
                 put!(into, &40_u64, user);
                 put_sized(into, &call.encode());
@@ -454,6 +474,20 @@ impl Field for AdminCommand {
                 let call = iris_vnode::hooks::HookCall::decode(&reader.sized()?)?;
                 Ok(Self::Groups { user, command: GroupCommand::Hooks(call) })
             }
+            (50, user) => Ok(Self::Groups { user, command: GroupCommand::ReadOpen { group: get(reader)? } }),
+            (53, user) => {
+                let group = get(reader)?;
+                let call = iris_vnode::picture::PictureCall::decode(&reader.sized()?)?;
+                Ok(Self::Groups { user, command: GroupCommand::Picture { group, call } })
+            }
+            (51, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::JoinDefault { group: get(reader)?, id: get(reader)? },
+            }),
+            (52, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::CloseAgain { group: get(reader)?, closed_at: get(reader)? },
+            }),
             (23, user) => Ok(Self::Groups {
                 user,
                 command: GroupCommand::RevokeHook { group: get(reader)?, hash: get(reader)? },

@@ -116,11 +116,8 @@ pub(crate) fn admin_answered(cx: &mut Context, number: u64, answer: AdminAnswer)
     match cx.relays.waiting.remove(&number).map(|relay| relay.origin) {
         Some(Origin::Admin(id)) => answer_admin(cx, id, answer),
         Some(Origin::Command { conversation, number, place }) => {
-            cx.tasks.push_back(Task::RecipientChecked {
-                command: (conversation, number),
-                place,
-                result: Ok(()),
-            });
+            let result = if let AdminAnswer::Refused(refusal) = answer { Err(refusal) } else { Ok(()) };
+            cx.tasks.push_back(Task::RecipientChecked { command: (conversation, number), place, result });
         }
         Some(origin) => refuse_relay(cx, origin, ErrorCode::Unavailable.into()),
         None => {} // The command was sent twice, or refused because it took too long.

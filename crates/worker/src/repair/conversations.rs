@@ -9,7 +9,7 @@ use iris_types::{
     ConversationId, GroupDescription, MembershipStatus, ReceiptMarkers, Role, Seq, Timer, UserId, VnodeId,
 };
 use iris_vnode::codec::put_varint;
-use iris_vnode::group::{GroupInfo, Member, Membership, MembershipPeriod};
+use iris_vnode::group::{Entry, GroupInfo, Member, Membership, MembershipPeriod};
 use iris_vnode::message_ids::{IdKey, MessageName};
 use iris_vnode::rows::{self, MessageRow};
 use iris_vnode::{Group, Members};
@@ -68,7 +68,9 @@ fn correct_one(
             created_at: draft.now,
             request: [0; 16],
             timer: Timer::OFF,
+            pins: Default::default(),
             hooks: Vec::new(),
+            opened_at: iris_types::Timestamp::default(),
         })
     };
     let mut found = draft.scan(vnode, Table::Conversations, &rows::conversation_range(id))?;
@@ -119,7 +121,12 @@ fn correct_roster(group: &mut Group, traces: &Traces, last: Seq) {
             member.periods.push(MembershipPeriod { first: Seq(last.0.saturating_add(1)), last: None });
             member.marks = ReceiptMarkers { delivered: last, read: last };
         }
-        group.put(user.clone(), Member { membership, since: *got, ..member });
+        let entry = match membership {
+            Membership::Invited if traces.requests_to_join.contains(got) => Entry::Asked,
+            _ if member.since == *got => member.entry,
+            _ => Entry::ByInvitation,
+        };
+        group.put(user.clone(), Member { membership, since: *got, entry, ..member });
     }
     // If the history names no owner who is still a member, one is chosen as if the last one had left.
     let owner = traces.owner.value();

@@ -1,7 +1,7 @@
 //! Reconstructs the state of conversations that have lost rows, from their messages and their members' conversation
 //! lists.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use iris_store::StoreError;
@@ -29,6 +29,8 @@ pub(super) struct Traces {
     pub(super) owner: Newest<UserId>,
     /// For each user of a group, the seq of the latest message that shows the user's membership, and that membership.
     pub(super) members: BTreeMap<UserId, (Seq, MembershipStatus)>,
+    /// The messages by which users have asked to join.
+    pub(super) requests_to_join: BTreeSet<Seq>,
 }
 
 /// The latest value of a property of a group, such as its title, with the seq at which it had that value. `None` if no
@@ -104,7 +106,10 @@ impl Traces {
                 self.title.note(seq, title);
                 self.owner.note(seq, author.clone());
             }
-            Ok(Change::Invited(user)) => self.note_member(user, seq, MembershipStatus::Invited),
+            Ok(Change::Invited(user)) => {
+                self.requests_to_join.extend((user == author).then_some(seq));
+                self.note_member(user, seq, MembershipStatus::Invited);
+            }
             Ok(Change::Added(user)) => self.note_member(user, seq, MembershipStatus::Member),
             Ok(Change::Removed(user)) => self.note_member(user, seq, MembershipStatus::Gone),
             Ok(Change::Left(successor)) => {

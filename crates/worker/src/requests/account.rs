@@ -22,6 +22,7 @@ use crate::requests::admin::{revoke_device, run_admin};
 use crate::requests::cell_call::relay_cell_call;
 use crate::requests::directory::{read_listing, write_rows};
 use crate::requests::notifications::select_audience;
+use crate::requests::pictures;
 use crate::requests::place_user::{is_unplaced, place_user};
 use crate::requests::update_listing::update_listing;
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
@@ -53,6 +54,10 @@ pub(crate) fn run_account_call(
         }
     };
     match call {
+        AccountCall::Picture(call) => {
+            let work = call.of_user(&user, state);
+            pictures::carry_out(vnodes, cx, vnode, id, work);
+        }
         AccountCall::UpdateListing => update_listing(vnodes, cx, slot, id),
         AccountCall::Index { manager } => {
             relay_cell_call(cx, Origin::Admin(id), None, CellCall::Index { manager, user });

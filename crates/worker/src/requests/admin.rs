@@ -64,7 +64,9 @@ pub(crate) fn run_admin(
             {
                 revocation.revoked = Revoked::Device(device.clone());
             }
-            let events = revocation.repeat(state, times.now, chunk);
+            // Such a format has no open groups, and no place for the decision.
+            let is_void = revocation.revoked == Revoked::Colleague && cx.format < Format::OPEN_GROUPS;
+            let events = if is_void { Vec::new() } else { revocation.repeat(state, times.now, chunk) };
             commit_events(vnodes, cx, (vnode, slot), events);
             vnodes.look_at_cursors(vnode, slot);
             if let Revoked::Device(device) | Revoked::RetiredDevice(device) = &revocation.revoked {

@@ -3,8 +3,8 @@
 //! They are relayed even within one worker, because a relay is repeated if its vnode moves.
 
 use iris_types::{CellId, ErrorCode, Format, VnodeId};
-use iris_vnode::Event;
 use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, Shard};
+use iris_vnode::{Event, open_group};
 
 use crate::admin::{AdminAnswer, AdminCommand};
 use crate::answers::answer_admin;
@@ -65,10 +65,14 @@ pub(crate) fn run_cell_call(
         CellCall::WriteExternalId { id: external, user } => {
             return write_rows(vnodes, cx, vnode, id, [external.index(&user)]);
         }
+        CellCall::IndexOpenGroup { group } => {
+            return write_rows(vnodes, cx, vnode, id, [open_group::index(group)]);
+        }
         CellCall::CountCells { .. } => {
             let answer = AccountAnswer::Cells { count: cx.config.cells.count().into() };
             return answer_admin(cx, id, AdminAnswer::Account(Box::new(answer)));
         }
+        CellCall::ReadOpenGroups { after } => Listing::OpenGroups { after },
         CellCall::ReadRow { row } => Listing::Row(row),
         CellCall::ReadExternalId { id } => Listing::ExternalId(id),
         CellCall::Place { user } => Listing::Place(user),

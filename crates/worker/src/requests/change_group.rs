@@ -2,13 +2,15 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
-use iris_types::{ChangeGroup, ConversationId, CreateGroup, MessageId, Target, UserId};
+use iris_types::{
+    ChangeGroup, ConversationId, CreateGroup, ErrorCode, Format, GroupChange, MessageId, Target, UserId,
+};
 use iris_vnode::change_group::{DecidedChange, Decision};
 use iris_vnode::send_message::DedupLookup;
-use iris_vnode::{Event, change_group, create_group};
+use iris_vnode::{ChunkNumber, Event, change_group, create_group, open_group};
 
 use crate::admission::send_quota::consume_quota;
-use crate::answers::{answer_caller, chunk_for_read, refuse_by_state};
+use crate::answers::{answer_caller, chunk_for_read, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -18,6 +20,7 @@ use crate::key_log::put::key_log_position;
 use crate::log::commit::commit;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::requests::open_groups::report_closing;
 
 pub(crate) fn create_group(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, create: CreateGroup) {
     let group = ConversationId::group(&caller.user, create.id);
@@ -25,6 +28,9 @@ pub(crate) fn create_group(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller
 }
 
 pub(crate) fn change_group(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, change: ChangeGroup) {
+    if change.change.is_of_open_groups() && cx.format < Format::OPEN_GROUPS {
+        return refuse(cx, &caller, ErrorCode::UnknownOpcode, ChunkNumber::default());
+    }
     let target = Target::Group(change.group);
     conversation_change(vnodes, cx, caller, &target, ConversationCommand::Change(change));
 }
@@ -61,7 +67,17 @@ pub(crate) fn decide_change(
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect("a change of a group that is not loaded");
     };
-    let decision = change_group::decide(conversation, &caller.user, change, members_max, lookups, times);
+    let open_since = |conversation: &iris_vnode::Conversation| {
+        conversation.group().filter(|group| group.info.policy.is_open()).map(|group| group.info.opened_at)
+    };
+    let opened_at = open_since(conversation);
+    let is_for_default_group = change.change == GroupChange::Join && caller.is_operator();
+    let decide = if is_for_default_group { open_group::join_once } else { change_group::decide };
+    let decision = decide(conversation, &caller.user, change, members_max, lookups, times);
+    if let (Some(opened_at), None) = (opened_at, open_since(conversation)) {
+        let (now, chunk) = times;
+        report_closing(cx, change.group, now.max(opened_at), chunk);
+    }
     act_on_change(vnodes, cx, slot, caller, decision);
 }
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 use bytes::Bytes;
 use iris_server_limits::{
     AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX,
-    GROUP_SCAN_ROWS_MAX, SETTINGS_MAX, USER_SCAN_ROWS_MAX,
+    GROUP_SCAN_ROWS_MAX, OPEN_GROUPS_PAGE_MAX, SETTINGS_MAX, USER_SCAN_ROWS_MAX,
 };
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::{ErrorCode, VnodeId};
@@ -13,7 +13,7 @@ use iris_vnode::account::{
     AccountAnswer, AuditEntry, AuditId, CellRow, DirectoryEntry, Setting, Shard, UserCursor,
 };
 use iris_vnode::page::Row;
-use iris_vnode::{Event, Malformed};
+use iris_vnode::{Event, Malformed, open_group};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::admission::overload::has_room_to_wait;
@@ -41,7 +41,9 @@ impl Listing {
             }
             Self::Search { shard, search } => (Table::UserKeys, search.keys(*shard)),
             Self::Replaced { user, .. } => (Table::UserKeys, Shard::entry_of(user)),
+            Self::OpenGroups { after } => (Table::UserKeys, open_group::index_after(*after)),
             Self::Row(row) => (Table::UserKeys, row.keys()),
+            Self::Picture(keys) => (Table::UserKeys, keys.clone()),
             Self::ExternalId(id) => (Table::UserKeys, id.index_keys()),
             Self::Place(_) => (Table::UserKeys, CellRow::Weights.keys()),
             Self::Homes(from) => (Table::Users, from.keys()),
@@ -60,9 +62,14 @@ impl Listing {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
             Self::Shard { .. } | Self::Index { .. } => DIRECTORY_ANSWER_USERS_MAX,
             Self::Search { search, .. } => search.rows_max(),
-            Self::Replaced { .. } | Self::Row(_) | Self::ExternalId(_) | Self::Place(_) => 1,
+            Self::Replaced { .. }
+            | Self::Row(_)
+            | Self::Picture(_)
+            | Self::ExternalId(_)
+            | Self::Place(_) => 1,
             Self::Homes(_) => USER_SCAN_ROWS_MAX,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
+            Self::OpenGroups { .. } => OPEN_GROUPS_PAGE_MAX,
             Self::Settings => SETTINGS_MAX,
             Self::GroupsEver { .. } => iris_server_limits::LIST_SCAN_ROWS_MAX,
             Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
@@ -75,6 +82,10 @@ impl Listing {
         let users = |(users, next)| AccountAnswer::Users { users, next };
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
+            Self::OpenGroups { .. } => AccountAnswer::GroupIds {
+                groups: rows.map(open_group::read_index).collect::<Result<_, _>>()?,
+                next: None,
+            },
             Self::GroupsEver { .. } => iris_vnode::account::groups_ever(all)?,
             Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Files { from, count, has_rows } => from.advance(all, *count, *has_rows)?,
@@ -82,7 +93,7 @@ impl Listing {
             Self::Index { .. } => users((Shard::list_index(all)?, None)),
             Self::Search { search, .. } => users(search.advance(all)?),
             Self::Homes(_) => users(UserCursor::advance(all)?),
-            Self::Row(_) | Self::ExternalId(_) | Self::Place(_) => {
+            Self::Row(_) | Self::Picture(_) | Self::ExternalId(_) | Self::Place(_) => {
                 AccountAnswer::Row(all.first().map(|(_, value)| value.clone()).unwrap_or_default())
             }
             Self::Users { .. } => AccountAnswer::Directory {
@@ -145,6 +156,7 @@ pub(crate) fn read_listing(
             | Listing::Files { .. }
             | Listing::Replaced { .. }
             | Listing::Row(_)
+            | Listing::Picture(_)
             | Listing::Place(_)
     ) && let Some(stored) =
         hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)

@@ -90,6 +90,31 @@ pub(crate) fn run_group_command(
             let command = ConversationCommand::RevokeHook(hash);
             conversation_command(vnodes, cx, caller, &Target::Group(group), command);
         }
+        GroupCommand::ReadOpen { group } => {
+            conversation_command(
+                vnodes,
+                cx,
+                caller,
+                &Target::Group(group),
+                ConversationCommand::ReadOpenGroup,
+            );
+        }
+        GroupCommand::Picture { group, call } => {
+            conversation_command(
+                vnodes,
+                cx,
+                caller,
+                &Target::Group(group),
+                ConversationCommand::Picture(call),
+            );
+        }
+        GroupCommand::JoinDefault { group, id } => {
+            change_group(vnodes, cx, caller, ChangeGroup { id, group, change: GroupChange::Join });
+        }
+        GroupCommand::CloseAgain { group, closed_at } => {
+            let command = ConversationCommand::CloseAgain(closed_at);
+            conversation_command(vnodes, cx, caller, &Target::Group(group), command);
+        }
         GroupCommand::MarkSuspended { other } => {
             conversation_change(vnodes, cx, caller, &Target::User(other), ConversationCommand::MarkSuspended);
         }

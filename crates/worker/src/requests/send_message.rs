@@ -5,7 +5,7 @@ use iris_types::request::{Answer, SendMessage, Sent};
 use iris_types::{Durability, ErrorCode, Format, QueuedOutcome};
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
-use iris_vnode::{Author, ChunkNumber};
+use iris_vnode::{Author, ChunkNumber, pins};
 
 use crate::admission::overload::deletion_refusal;
 use crate::admission::send_quota::consume_quota_in;
@@ -29,8 +29,11 @@ use crate::removal::report::report_deletions;
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
-    let needed =
-        if send.body.attributes().take_back.is_some() { Format::TAKE_BACK } else { Format::ATTRIBUTES };
+    let needed = match send.body.attributes() {
+        attributes if attributes.take_back.is_some() => Format::TAKE_BACK,
+        attributes if attributes.pin.is_some() => Format::PINS,
+        _ => Format::ATTRIBUTES,
+    };
     if send.body.has_attributes() && cx.format < needed {
         // An edge may learn of the new format a moment before this worker.
         return refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default());
@@ -259,6 +262,13 @@ fn act_on_attributes(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
         && let Some(state) = vnodes.conversations.get_mut(slot)
         && let Some(event) =
             state.conversation.as_mut().and_then(|conversation| conversation.set_timer(timer))
+    {
+        let vnode = state.vnode;
+        commit(vnodes, cx, vnode, event, None);
+    }
+    if let Some(state) = vnodes.conversations.get_mut(slot)
+        && let Some(conversation) = &mut state.conversation
+        && let Some(event) = pins::follow(conversation, message.body.attributes(), message.sent_at)
     {
         let vnode = state.vnode;
         commit(vnodes, cx, vnode, event, None);

@@ -41,6 +41,7 @@ fn shown(answer: Answer) -> String {
         }
         Answer::Keys(keys) => format!("{:?}", keys.kind()),
         Answer::FileTicket(_) => "File".to_owned(),
+        Answer::Pins(pins) => format!("pins {}", pins.items.len()),
         Answer::Hooks(_) => "Hooks".to_owned(),
         Answer::Refused { refusal, .. } => refusal.code.to_string(),
     }
@@ -67,6 +68,8 @@ const fn expected(request: &Request) -> &'static str {
         | Request::ChangeGroup(_)
         | Request::ReadGroup { .. }
         | Request::ReadRoster(_)
+        | Request::ListAskers(_)
+        | Request::ReadPins(_)
         | Request::ReadReceipts(ReadReceipts { target: Target::Group(_), .. }) => "not_member",
         Request::ReadReceipts(_) => "unknown_conversation",
         Request::MarkRead(_) | Request::SetFlags(_) => "unknown_conversation",
@@ -128,6 +131,8 @@ fn requests(
         Request::RevokeDevice(RevokeDevice { device: device("a") }),
         Request::ReadGroup { group },
         Request::ReadRoster(ReadRoster { group, after: None, limit: 9 }),
+        Request::ReadPins(in_group.clone()),
+        Request::ListAskers(ReadRoster { group, after: None, limit: 9 }),
         Request::ReadSettings,
         Request::ReadQuietHours,
         Request::ChangeQuietHours(Box::default()),

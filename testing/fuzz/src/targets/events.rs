@@ -225,7 +225,9 @@ fn group_events() -> Option<Vec<Event>> {
         policy: Policy::ADMINS_ADD,
         created_at: message.sent_at,
         request: [6; 16],
+        opened_at: message.sent_at,
         timer: Timer::OFF,
+        pins: Default::default(),
         hooks: vec![StoredHook {
             hook,
             hash: HookHash([7; 32]),

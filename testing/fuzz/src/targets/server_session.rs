@@ -250,6 +250,10 @@ fn any_answer(kind: AnswerKind) -> Answer {
         AnswerKind::FileTicket => {
             Answer::FileTicket(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() }))
         }
+        AnswerKind::Pins => Answer::Pins(iris_types::Pins {
+            conversation: iris_types::ConversationId([1; 16]),
+            items: Vec::new(),
+        }),
         AnswerKind::Hooks => Answer::Hooks(Ok(Vec::new())),
         AnswerKind::Keys(kind) => KeyAnswer::samples()
             .into_iter()

@@ -34,6 +34,7 @@ pub(super) enum Kind {
     LeakedSecret,
     EmptyDatabase,
     Quiet,
+    Organise,
 }
 
 /// Kinds that may come before an upgrade. The others would find the faults of the earlier release.
@@ -96,6 +97,7 @@ impl Dice {
             }
             Kind::Retention => Step::Retention { days: self.one_of(&[None, Some(30), Some(180)]) },
             Kind::Quiet => Step::Quiet { days: self.one_of(&DAYS) },
+            Kind::Organise => Step::Organise,
             Kind::Revoke => Step::Revoke,
             Kind::Erase => Step::Erase,
             Kind::Outage => Step::Outage { days: self.one_of(&[1, 6, 40]) },

@@ -26,6 +26,8 @@ pub(super) enum Kind {
     WrongRetention,
     /// A pause or a mute is lost, has come back, or has ended at the wrong time.
     WrongQuietTime,
+    /// A picture or a pin is lost, or a group is open or closed against its admin's last word.
+    WrongOrganisation,
     /// A backup is missing, or a restore has chosen the wrong one.
     WrongBackup,
     /// The server starts without its data.

@@ -30,6 +30,7 @@ pub(super) fn all(world: &mut World) -> Result<()> {
     }
     messages(world)?;
     super::quiet::check(world)?;
+    super::organisation::check(world)?;
     erasure(world)?;
     if !within_a_minute(world, <[String]>::is_empty)? {
         world.faults.push(Kind::FalseAlarm.because(world.server.alarms()?.join("; ")));

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::allowance::Allowance;
 use super::clock::{DAY_S, HOUR_S};
+use super::organisation::Organised;
 use super::plan::{Draft, Person};
 
 /// Running time within which the bytes of a removed message have to leave.
@@ -36,6 +37,7 @@ pub(super) struct Contents {
     messages: BTreeSet<usize>,
     retention_days: Option<u32>,
     quiet_until_ms: i64,
+    organised: Organised,
 }
 
 #[derive(Debug, Default)]
@@ -47,6 +49,10 @@ pub(super) struct Ledger {
     retention_for_s: i64,
     /// The server's time at which Alice's pause and mute end, 0 if she has set none.
     pub(super) quiet_until_ms: i64,
+    pub(super) organised: Organised,
+    /// Numbers of the changes of the pictures and of the closings of the group. No restore takes these back.
+    pub(super) picture_changes: u8,
+    pub(super) closings: u32,
     pub(super) messages: Vec<Message>,
 }
 
@@ -148,6 +154,7 @@ impl Ledger {
             messages: stored.map(|message| message.number).collect(),
             retention_days: self.retention_days,
             quiet_until_ms: self.quiet_until_ms,
+            organised: self.organised.clone(),
         }
     }
 
@@ -166,6 +173,7 @@ impl Ledger {
             };
         }
         self.quiet_until_ms = contents.quiet_until_ms;
+        self.organised.clone_from(&contents.organised);
         self.set_retention(self.retention_days.zip(contents.retention_days).map(|(now, then)| now.max(then)));
         self.retention_days
     }

@@ -19,6 +19,7 @@ mod files;
 mod judge;
 mod ledger;
 pub(crate) mod many_files;
+mod organisation;
 mod people;
 mod plan;
 mod process;

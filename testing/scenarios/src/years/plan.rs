@@ -53,6 +53,8 @@ pub(super) enum Step {
     Quiet {
         days: u32,
     },
+    /// Alice changes her picture and that of the group, pins its newest text, and opens or closes it.
+    Organise,
     /// Bob loses his phone, and gets a new one.
     Revoke,
     /// Somebody leaves the organisation.

@@ -79,6 +79,7 @@ impl Runner {
             Step::Delete { pick } => actions::delete(world, pick),
             Step::Retention { days } => actions::set_retention(world, days),
             Step::Quiet { days } => super::quiet::begin(world, days),
+            Step::Organise => super::organisation::change(world),
             Step::Revoke => actions::revoke_phone(world),
             Step::Erase => actions::erase_leaver(world),
             Step::Pass { days } => world.pass(i64::from(days) * DAY_S),
@@ -122,6 +123,7 @@ const fn is_judged(step: &Step) -> bool {
             | Step::Retention { .. }
             | Step::RemoveFiles { .. }
             | Step::Quiet { .. }
+            | Step::Organise
             | Step::Revoke
             | Step::Erase
             | Step::Pass { days: ..7 }

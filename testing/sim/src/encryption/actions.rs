@@ -160,6 +160,17 @@ impl World {
     /// again. The user asks an admitted member, or leaves the group if all of those have left. Any other wait is a failure.
     pub(super) fn seek_admission(&mut self, index: usize) {
         let (scenario, user) = (&self.encryption, self.devices[index].user.clone());
+        let waits = &scenario.devices[index].not_admitted;
+        let hopeless = waits.iter().find(|(group, since)| {
+            **since + ADMISSION_PATIENCE_MS <= self.now
+                && scenario.messages.is_invited(**group, &user)
+                && !scenario.lets_in(**group)
+        });
+        // The page offers to withdraw a request to join a group that is closed, or has no members left.
+        if let Some((&group, _)) = hopeless {
+            self.encryption.devices[index].not_admitted.insert(group, self.now);
+            return self.ask_noted(index, Query::ChangeGroup { group, change: GroupChange::Leave });
+        }
         let overdue = scenario.devices[index].not_admitted.iter().find(|(group, since)| {
             **since + ADMISSION_PATIENCE_MS <= self.now
                 && scenario.messages.may_lack_admission(**group, &user)

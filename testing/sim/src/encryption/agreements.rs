@@ -100,7 +100,7 @@ impl World {
 }
 
 impl SentKeyEvent {
-    fn admissions_before(&self, wire: &Wire) -> Option<Admissions> {
+    pub(super) fn admissions_before(&self, wire: &Wire) -> Option<Admissions> {
         let mut earlier =
             wire.key_log(self.conversation).rev().skip_while(|event| event.number >= self.number);
         earlier.find_map(Self::admissions)

@@ -47,11 +47,11 @@ impl Scenario {
         error == ContentError::UnknownMessage && self.contents.targets.get(&number).is_some_and(is_gone)
     }
 
-    /// Returns `true` if the written change `number` is for another user's message, and its author has left the group since.
+    /// Returns `true` if the written change `number` is for another user's message or is a pin, and its author has left the group since.
     pub(super) fn may_lack_role(&self, number: usize) -> bool {
         let Written { author, conversation, .. } = &self.messages.written[number];
         let target = self.contents.targets.get(&number).map(|target| &self.messages.written[*target]);
-        target.is_some_and(|target| target.author != *author)
+        (target.is_some_and(|target| target.author != *author) || self.contents.pins.contains(&number))
             && !self.messages.has_always_owned(*conversation, author)
     }
 

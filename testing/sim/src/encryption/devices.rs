@@ -291,6 +291,7 @@ impl World {
         }
         self.encryption.people[device.person].has_lost_keys |= query == EncryptionQuery::ResetIdentity.into();
         self.encryption.calm.note_loss(&query);
+        self.encryption.joining.note_choice(&query);
         if matches!(query, Query::Encryption(EncryptionQuery::RemoveLostDevice { .. })) {
             self.encryption.acted.insert(Switch::DatedLosses);
         }

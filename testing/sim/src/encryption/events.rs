@@ -86,6 +86,7 @@ impl World {
                 device.complete_from.get_or_insert(self.now);
             }
             ClientEvent::Conversations { items, .. } => _ = self.encryption.cells.lists.insert(index, items),
+            ClientEvent::Pins { with, items, .. } => self.check_pins(index, &with, &items),
             ClientEvent::Gap { .. } => device.complete_from = None,
             ClientEvent::ServerRestored { .. } if self.encryption.is_restored => {
                 device.last_shown.clear();

@@ -4,13 +4,15 @@
 //! and so does whoever joins a history that such a user has opened. A user whom a member without a floor adds reads like any
 //! newcomer. An *agreement* is a key event that lowers a `since`: it ends the floor, unless its signer has that floor, too.
 //!
+//! While the *marker* of an open group stands without a floor, all members read its open history, whatever their own floors are.
+//!
 //! An identity never edits what was written before it. Its other changes of that need an agreement.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::Content;
 use iris_e2ee::{Admissions, ListMark};
-use iris_types::{ConversationId, KeyEventNumber, UserId};
+use iris_types::{ConversationId, KeyEventNumber, UserId, everybody};
 
 use super::Scenario;
 use super::messages::Committed;
@@ -33,8 +35,16 @@ struct Rights {
     cause: KeyEventNumber,
     edits: KeyEventNumber,
     changes: KeyEventNumber,
+    /// The first key epoch that the user may read as a member of an open group.
+    opened: Option<KeyEventNumber>,
     /// `reads`, as limited by the `since`, and `changes` from before the new identity.
     former: Option<(KeyEventNumber, KeyEventNumber)>,
+}
+
+impl Rights {
+    fn first_readable(&self) -> KeyEventNumber {
+        self.opened.map_or(self.reads, |from| from.min(self.reads))
+    }
 }
 
 /// The state of a walk through a key log.
@@ -99,6 +109,12 @@ impl Walk {
                 _ => {}
             }
         }
+        let has_marker = next.users.contains_key(&everybody())
+            && self.users.get(&everybody()).is_some_and(|marker| marker.reads == KeyEventNumber::ZERO);
+        for (user, rights) in &mut self.users {
+            let is_member = next.users.get(user).is_some_and(|terms| terms.since.is_some());
+            rights.opened = next.history_from.filter(|_| has_marker && is_member);
+        }
         self.before = next;
         agreed
     }
@@ -151,7 +167,7 @@ impl Floors {
         counts: impl Fn(Option<ListMark>) -> bool,
     ) -> bool {
         let rights = self.epochs.values().filter_map(|users| users.get(user));
-        let lowest = rights.filter(|rights| counts(rights.list)).map(|rights| rights.reads).min();
+        let lowest = rights.filter(|rights| counts(rights.list)).map(Rights::first_readable).min();
         lowest.zip(self.epoch(message)).is_some_and(|(floor, epoch)| epoch < floor)
     }
 
@@ -163,13 +179,13 @@ impl Floors {
         counts: impl Fn(Option<ListMark>) -> bool,
     ) -> bool {
         let mut rights = self.epochs.values().filter_map(|users| users.get(user));
-        rights.any(|it| counts(it.list) && Some(it.reads) <= self.epoch(message))
+        rights.any(|it| counts(it.list) && Some(it.first_readable()) <= self.epoch(message))
     }
 
     /// Returns `true` if a message lies below the floor that a user has in the end.
     pub(super) fn hides_now(&self, message: &Committed, user: &UserId) -> bool {
         let rights = self.epochs.values().rev().find_map(|users| users.get(user));
-        rights.zip(self.epoch(message)).is_some_and(|(rights, epoch)| epoch < rights.reads)
+        rights.zip(self.epoch(message)).is_some_and(|(rights, epoch)| epoch < rights.first_readable())
     }
 
     /// Returns `true` if a message has ever been below one of a user's floors, or if the user is admitted with another
@@ -179,6 +195,17 @@ impl Floors {
         let last = rights.clone().next_back().and_then(|rights| rights.list);
         last.map(|mark| mark.identity) != current.map(|mark| mark.identity)
             || rights.any(|rights| self.epoch(message) < Some(rights.reads.max(rights.edits)))
+    }
+
+    /// Returns `true` if the key epoch of a key event has the marker of an open group, without a floor.
+    pub(super) fn is_open_at(&self, number: KeyEventNumber) -> bool {
+        let users = self.epochs.range(..=number).next_back().map(|(_, users)| users);
+        users.is_some_and(|users| users.values().any(|rights| rights.opened.is_some()))
+    }
+
+    /// Returns `true` if the user has ever been admitted.
+    pub(super) fn has_admitted(&self, user: &UserId) -> bool {
+        self.epochs.values().any(|users| users.contains_key(user))
     }
 
     /// Returns `true` if a member has agreed to an identity of the user that `counts`.

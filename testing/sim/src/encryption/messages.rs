@@ -106,6 +106,8 @@ pub(super) struct Contents {
     pub(super) targets: BTreeMap<usize, usize>,
     /// The numbers of the written deletions.
     pub(super) deletions: BTreeSet<usize>,
+    /// The numbers of the written changes of pins.
+    pub(super) pins: BTreeSet<usize>,
     /// The outbox number and the number of the last text of each device in each conversation.
     pub(super) last_texts: BTreeMap<(usize, ConversationId), (MessageNumber, usize)>,
     /// The messages whose deletion each device has announced.
@@ -266,6 +268,11 @@ impl Messages {
         self.standings(group, user).last().is_some_and(|(_, standing)| standing == Standing::Invited)
     }
 
+    /// Returns the message that has last changed the user's place in a group.
+    pub(super) fn last_standing(&self, group: ConversationId, user: &UserId) -> Option<Seq> {
+        self.standings(group, user).last().map(|(seq, _)| seq)
+    }
+
     /// Returns `true` if the user was a member when the message `seq` was committed.
     pub(super) fn was_member(&self, conversation: ConversationId, user: &UserId, seq: Seq) -> bool {
         if let Some((one, other)) =
@@ -301,9 +308,12 @@ impl Messages {
         policies.map(|policy| policy.allows(Policy::OPEN_HISTORY)).collect()
     }
 
-    fn changes(&self, group: ConversationId) -> impl Iterator<Item = (&Committed, Change)> {
-        let messages = self.conversations.get(&group).into_iter().flat_map(|known| known.messages.values());
-        messages.filter_map(|message| Some((message, Change::from_body(&message.body).ok()?)))
+    pub(super) fn all_of(&self, conversation: ConversationId) -> impl Iterator<Item = &Committed> {
+        self.conversations.get(&conversation).into_iter().flat_map(|known| known.messages.values())
+    }
+
+    pub(super) fn changes(&self, group: ConversationId) -> impl Iterator<Item = (&Committed, Change)> {
+        self.all_of(group).filter_map(|message| Some((message, Change::from_body(&message.body).ok()?)))
     }
 
     /// Returns each change of the user's place in a group.

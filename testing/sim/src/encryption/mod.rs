@@ -28,6 +28,10 @@
 //! | I3 | exactly what a lost device has written is marked, and its loss changes nothing that was read | `folding.rs` |
 //! | I4 | an author's deletion succeeds above the floor, also without the right to write | `events.rs`, `deletions.rs` |
 //! | I6 | an author is told of each message that a member has missed by starting over | `receipts.rs` |
+//! | O1 | no device lets in an asker without a marker that has no floor | `open_groups.rs` |
+//! | O2 | only colleagues ask to join, and nobody whom an admin has removed | `open_groups.rs` |
+//! | O3 | each asker is let in, and gets the history in boxes | `open_groups.rs` |
+//! | O4 | all devices get the same pins, and none of a deleted message. T1 compares the votes | `pins.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -52,8 +56,10 @@ mod hostile;
 mod invitations;
 mod messages;
 mod observed_cells;
+mod open_groups;
 mod people;
 mod phases;
+mod pins;
 mod polls;
 mod receipts;
 mod rejoins;
@@ -116,6 +122,7 @@ pub(crate) struct Scenario {
     attacker: Attacker,
     calm: Calm,
     newcomer: Newcomer,
+    joining: Joining,
     totals: Totals,
     problems: Problems,
 }
@@ -147,6 +154,16 @@ struct Calm {
     lost: BTreeMap<DeviceId, (Timestamp, Timestamp)>,
     /// The lines about changed keys that each device shows in each conversation.
     lines: BTreeMap<(usize, ConversationId), Vec<KeyChange>>,
+}
+
+#[derive(Default)]
+struct Joining {
+    /// The users whom the operator has made colleagues.
+    colleagues: BTreeSet<UserId>,
+    /// The users whom somebody has added to a group, invited or admitted by hand.
+    chosen: BTreeSet<(ConversationId, UserId)>,
+    /// The groups that the records of the last restore have closed. No message shows that.
+    closed_again: BTreeSet<ConversationId>,
 }
 
 #[derive(Default)]
@@ -182,6 +199,10 @@ pub enum Check {
     I3,
     I4,
     I6,
+    O1,
+    O2,
+    O3,
+    O4,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
@@ -232,6 +253,10 @@ pub struct Totals {
     pub given_back: u64,
     /// Pairs of an author's device and a message that it has to show as not delivered.
     pub undelivered: u64,
+    /// Requests to join an open group.
+    pub asked_to_join: u64,
+    /// Messages that such a user could read from boxes alone.
+    pub handed_over: u64,
 }
 
 impl Totals {
@@ -253,6 +278,8 @@ impl Totals {
         self.lines += other.lines;
         self.given_back += other.given_back;
         self.undelivered += other.undelivered;
+        self.asked_to_join += other.asked_to_join;
+        self.handed_over += other.handed_over;
     }
 }
 
@@ -275,6 +302,11 @@ impl std::fmt::Display for Totals {
             f,
             "new identities: {} messages given back, {} not delivered",
             self.given_back, self.undelivered
+        )?;
+        writeln!(
+            f,
+            "open groups: {} requests to join, {} messages handed over",
+            self.asked_to_join, self.handed_over
         )?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(

@@ -124,6 +124,7 @@ impl World {
                     entries.records(user).filter(|new| !records.iter().any(|it| it.revoked == new.revoked));
                 records.extend(Vec::from_iter(missing));
             }
+            self.encryption.joining.note_restore(&records);
             self.begin_generation(records);
         }
         self.encryption.wire.connections.values_mut().for_each(|connection| connection.is_outdated = true);

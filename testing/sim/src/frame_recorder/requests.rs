@@ -4,8 +4,8 @@ use iris_checkers::recorded_flags;
 use iris_checkers::{Fact, RequestKind, SendFact};
 use iris_types::request::{BlockUser, MarkRead, Request, RequestId, Sent, SetFlags};
 use iris_types::{
-    Change, ConversationId, CreateGroup, ErrorCode, Flags, GroupChange, Presence, PresenceState,
-    PresenceTarget, Refusal, SettingsChange, Timestamp,
+    Change, ConversationId, CreateGroup, ErrorCode, Flags, GroupChange, Policy, Presence, PresenceState,
+    PresenceTarget, Refusal, SettingsChange, Timestamp, UserId,
 };
 
 use super::{Connection, FrameRecorder, PendingRequest};
@@ -25,7 +25,8 @@ impl FrameRecorder {
                 let message = recorder.message(connection.user, change.id);
                 self.pending.insert(id, PendingRequest::GroupChange(message));
                 if recorder.is_new_change(message) {
-                    let body = recorder.recording.body(&requested_change(&change.change).to_body());
+                    let body =
+                        recorder.recording.body(&requested_change(connection.user, &change.change).to_body());
                     let to = iris_checkers::MessageTarget::Group(recorder.conversation(change.group));
                     connection.fact(Fact::Send(SendFact::Invoke { message, to, body }), recorder);
                 }
@@ -162,10 +163,10 @@ impl Connection<'_> {
 }
 
 /// Returns the change that a request asks for. The server may add details, such as the new owner of the group.
-fn requested_change(change: &GroupChange) -> Change {
+fn requested_change(author: &UserId, change: &GroupChange) -> Change {
     match change.clone() {
         GroupChange::Invite(user) => Change::Invited(user),
-        GroupChange::Add(user) => Change::Added(user),
+        GroupChange::Add(user) | GroupChange::LetIn { user, .. } => Change::Added(user),
         GroupChange::Remove(user) => Change::Removed(user),
         GroupChange::Accept => Change::Joined,
         GroupChange::Leave => Change::Left(None),
@@ -173,5 +174,8 @@ fn requested_change(change: &GroupChange) -> Change {
         GroupChange::Describe(description) => Change::Described(description),
         GroupChange::SetRole(user, role) => Change::Role(role, user),
         GroupChange::SetPolicy(policy) => Change::Policy(policy),
+        GroupChange::SetOpen(is_open) => Change::Policy(Policy::OPEN_HISTORY.with_openness(is_open)),
+        GroupChange::ShareHistory => Change::Policy(Policy::OPEN_HISTORY),
+        GroupChange::Join => Change::Invited(author.clone()),
     }
 }

@@ -72,6 +72,7 @@ impl World {
             Answer::Attached(_)
             | Answer::FileTicket(_)
             | Answer::Hooks(_)
+            | Answer::Pins(_)
             | Answer::Queued(_)
             | Answer::Conversations(_)
             | Answer::Devices(_)

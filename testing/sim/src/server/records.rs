@@ -68,7 +68,11 @@ impl World {
             Ok(removals) => self.server.records.removals = Arc::new(removals),
             Err(error) => self.defect(|| format!("a backup cannot be restored: {error}")),
         }
-        records.retain(|record| record.revoked.is_known_to_0_3() || record.revoked.is_change_of_devices());
+        records.retain(|Revocation { revoked, .. }| {
+            revoked.is_known_to_0_3()
+                || revoked.is_change_of_devices()
+                || matches!(revoked, Revoked::Colleague | Revoked::OpenGroup(_))
+        });
         // A value needs the entries of the device list before it.
         records.sort_by_key(|record| {
             if let Revoked::Keys(write) = &record.revoked {

@@ -7,7 +7,7 @@ gallery-none-recent = Unter den neuesten Nachrichten gibt es keine.
 gallery-older = Ältere zeigen
 gallery-show-in-chat = { $name } im Chat zeigen
 gallery-folded = { $count ->
-    [one] 1 ist ausgeblendet: Du hast die Person blockiert.
-   *[other] { $count } sind ausgeblendet: Du hast die Person blockiert.
+    [one] 1 Eintrag einer blockierten Person ist ausgeblendet.
+   *[other] { $count } Einträge blockierter Personen sind ausgeblendet.
 }
 gallery-unfold = Zeigen

@@ -7,7 +7,7 @@ gallery-none-recent = There are none among the latest messages.
 gallery-older = Show older ones
 gallery-show-in-chat = Show { $name } in the chat
 gallery-folded = { $count ->
-    [one] 1 is hidden: you blocked the sender.
-   *[other] { $count } are hidden: you blocked the sender.
+    [one] 1 item from somebody you blocked is hidden.
+   *[other] { $count } items from people you blocked are hidden.
 }
 gallery-unfold = Show

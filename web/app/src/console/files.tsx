@@ -97,7 +97,7 @@ function Senders({ days }: { days: number }) {
 function Sender({ user, room, choose }: { user: string; room: Room; choose: () => void }) {
   return (
     <li class="row file-sender">
-      <Avatar name={displayName(user)} size="s" />
+      <Avatar name={displayName(user)} of={{ user }} size="s" />
       <div class="row-text">
         <strong>{displayName(user)}</strong>
         <p>

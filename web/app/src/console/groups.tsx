@@ -1,4 +1,4 @@
-/** Groups whose owner cannot sign in, and the choice of a new one. The console sees no message of any group. */
+/** The page about groups: the open ones, and those whose owner cannot sign in. The console sees no message of any group. */
 
 import { useState } from 'preact/hooks';
 import { displayName } from '../model/directory.js';
@@ -8,6 +8,7 @@ import { Form, FormDialog, useAttempts } from '../ui/forms.js';
 import { Avatar } from '../ui/parts.js';
 import { rich } from '../ui/rich.js';
 import { Loaded, useList } from './loading.js';
+import { OpenGroups } from './open-groups.js';
 import { Heading, WorkButton } from './parts.js';
 import { ask } from './server.js';
 
@@ -26,7 +27,10 @@ export function Groups() {
   });
   return (
     <>
-      <Heading title={t('console-groups-without-owner')} about={t('console-when-owner-suspended-member')} />
+      <Heading title={t('console-groups')} about={t('console-groups-about')} />
+      <OpenGroups />
+      <h2 class="section-title">{t('console-groups-without-owner')}</h2>
+      <p class="section-note">{t('console-when-owner-suspended-member')}</p>
       <Loaded answer={list}>
         {({ items, next }) => (
           <>

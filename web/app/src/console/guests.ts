@@ -25,6 +25,8 @@ export interface Invitations {
   invited: (Person & { user: string })[];
   /** Seconds for which the links work. */
   lifeS: number;
+  /** True if the people may not join open and default groups. */
+  areOutsiders?: boolean;
 }
 
 interface Result {
@@ -116,7 +118,7 @@ export async function inviteAll(): Promise<number> {
 async function invite(guests: readonly Guest[]): Promise<void> {
   const keys = await Promise.all(guests.map(newInvitation));
   const people = guests.map(({ name, user }, at) => ({ name, user, invitation: keys[at]?.invitation }));
-  const answer = await ask<{ people: Result[]; expires_in_s: number }>('invite', { people });
+  const answer = await ask<{ people: Result[]; expires_in_s: number }>('invite', { people, colleague: !invitations.value.areOutsiders });
   for (const [at, guest] of guests.entries()) {
     const result = answer.people[at];
     const key = keys[at];

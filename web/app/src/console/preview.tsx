@@ -6,7 +6,7 @@ import { NAME_CHARACTERS_MAX } from '../model/pasted-list/person.js';
 import { cut, say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from '../ui/forms.js';
-import { IconButton } from '../ui/parts.js';
+import { IconButton, Switch } from '../ui/parts.js';
 import { change, correct, type Guest, invitations, inviteAll, leaveOut, problemsOf } from './guests.js';
 import { Subheading } from './parts.js';
 
@@ -15,7 +15,7 @@ const LEFT_OUT_SHOWN_MAX = 20;
 const LINE_SHOWN_MAX = 120;
 
 export function Preview(): JSX.Element {
-  const { guests, leftOut, text } = invitations.value;
+  const { guests, leftOut, text, areOutsiders = false } = invitations.value;
   const attempts = useAttempts();
   const [edited, edit] = useState<Guest>();
   const problems = problemsOf(guests);
@@ -42,6 +42,9 @@ export function Preview(): JSX.Element {
           </button>
         </div>
       </Form>
+      <div class="card form">
+        <Switch label={t('console-invite-as-guests')} hint={t('console-invite-as-guests-hint')} on={areOutsiders} disabled={attempts.isBusy} set={(on) => change({ areOutsiders: on })} />
+      </div>
       <ul class="card rows">
         {guests.map((guest, at) => (
           <li key={guest} class="row guest">

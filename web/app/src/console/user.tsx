@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { faceOf, refreshFaces } from '../model/faces.js';
 import type { Role } from '../model/reauthentication.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -30,7 +31,7 @@ interface Device {
 /** Shows the link that `make` returns. */
 type MakeLink = (make: () => Promise<Link>) => Promise<void>;
 
-type Account = User & { devices: Device[] };
+type Account = User & { devices: Device[]; colleague: boolean };
 
 /** The account that is shown, and the ways to change it. */
 interface Context {
@@ -111,7 +112,7 @@ function Card({ account }: { account: Account }) {
   const methods = [...(account.provider === undefined ? [] : [account.provider]), ...(password ? [t('console-with-password')] : []), ...(passkeys > 0 ? [t('console-with-passkeys', { count: passkeys })] : [])];
   return (
     <div class="card row">
-      <Avatar name={name} size="l" online={online} />
+      <Avatar name={name} of={{ user }} size="l" online={online} />
       <div class="row-text">
         <strong>
           {user} · {aboutPresence(account)}
@@ -218,6 +219,7 @@ function Access(props: Context & { makeLink: MakeLink }) {
   return (
     <ul class="card rows">
       <Roles {...props} />
+      <Colleague {...props} />
       {state === 'invited' ? (
         <Invitation {...props} />
       ) : (
@@ -225,9 +227,37 @@ function Access(props: Context & { makeLink: MakeLink }) {
           <Button label={t('console-make-recovery-link')} onClick={recover} />
         </Action>
       )}
+      <Picture {...props} />
       {suspension}
       <Management {...props} />
     </ul>
+  );
+}
+
+function Picture({ account: { user, name }, confirm, change }: Context) {
+  if (faceOf({ user }) === undefined) return null;
+  const work = () => change('remove-picture', t('face-removed'))().then(() => refreshFaces({ user }));
+  return (
+    <Action title={t('face-picture')} text={t('console-picture-text', { name })}>
+      <Button label={t('face-remove')} onClick={() => confirm({ title: t('console-remove-picture', { name }), text: t('console-picture-text', { name }), verb: t('face-remove'), work })} />
+    </Action>
+  );
+}
+
+function Colleague({ account: { name, colleague }, confirm, change }: Context) {
+  const verb = t(colleague ? 'console-make-guest' : 'console-make-colleague');
+  const toggle = () =>
+    confirm({
+      title: t(colleague ? 'console-make-guest-question' : 'console-make-colleague-question', { name }),
+      text: t(colleague ? 'console-make-guest-text' : 'console-make-colleague-text', { name }),
+      verb,
+      isHarmless: true,
+      work: change('colleague', t('group-changed'), { colleague: !colleague }),
+    });
+  return (
+    <Action title={t('console-open-groups')} text={t(colleague ? 'console-is-colleague' : 'console-is-guest', { name })}>
+      <Button label={verb} onClick={toggle} />
+    </Action>
   );
 }
 

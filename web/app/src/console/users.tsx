@@ -62,7 +62,7 @@ function UserRow({ user }: { user: User }) {
   return (
     <li>
       <a class="row" href={`#users/${user.user}`}>
-        <Avatar name={user.name} size="s" online={user.online} />
+        <Avatar name={user.name} of={{ user: user.user }} size="s" online={user.online} />
         <span class="row-text">
           <strong>{user.name}</strong>
           <small>

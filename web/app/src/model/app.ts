@@ -10,6 +10,7 @@ import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
 import { DraftParts } from './draft-parts.js';
 import { explain } from './errors.js';
+import { refreshFaces } from './faces.js';
 import { Keys } from './keys.js';
 import { layersOf, showLayers } from './layers.js';
 import { Leaving } from './leaving.js';
@@ -18,6 +19,7 @@ import { followLosses } from './losses.js';
 import { Memory } from './memory.js';
 import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
+import { announceArrival } from './open-groups.js';
 import { followOutbox } from './outbox.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
@@ -32,7 +34,7 @@ import { t } from './words.js';
 const WATCHED_MAX = 64;
 
 export type Panel = 'none' | 'info' | 'settings' | 'devices' | 'encryption' | 'gallery';
-export type Dialog = 'none' | 'newChat' | 'newGroup' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'replaceRecoveryKey' | 'resetIdentity' | 'turnOnEncryption';
+export type Dialog = 'none' | 'newChat' | 'newGroup' | 'browseGroups' | 'signOut' | 'addDevice' | 'approve' | 'recoveryKey' | 'replaceRecoveryKey' | 'resetIdentity' | 'turnOnEncryption';
 /** What is open in a chat. */
 export type Tool = 'none' | 'emoji' | 'find';
 
@@ -124,6 +126,7 @@ export class App {
     app.recovery.start();
     app.#recall(marks, drafts);
     await app.#listen();
+    announceArrival(app);
     app.#draftParts.recall().catch((error: unknown) => app.#failed(error));
     followHistory({ user, read: () => layersOf(app), show: (layers) => showLayers(app, layers) });
     return app;
@@ -274,6 +277,7 @@ export class App {
       this.caughtUp.value = 0;
       void this.refresh();
     }
+    if (was.status === 'connecting' && was.reason && state.status !== 'connecting') refreshFaces();
     if (state.status !== was.status && (state.status === 'syncing' || state.status === 'live')) {
       this.#readBlocks();
       this.quiet.read();

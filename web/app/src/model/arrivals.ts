@@ -9,6 +9,7 @@ import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
 import { harmless } from './hidden.js';
+import { isRequestToJoin } from './joins.js';
 import { wordsOfNotice } from './notice-words.js';
 import { isHeard, isMentionOf } from './notices.js';
 import { hasReceived, notifyOf, type News } from './notify.js';
@@ -82,7 +83,10 @@ export class Arrivals {
     if (own || isMention) app.remember(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
     const flags = { muted: chat.muted.value, mentions_muted: chat.mentionsMuted.value };
-    if (own || !isNews || isBlocked(author) || !isHeard(flags, entry, app.user)) return undefined;
+    // Somebody who joins an open group is no reason for a notification.
+    const isJoin = isRequestToJoin(entry) || (isChange && entry.change === 'added' && chat.askers.delete(entry.user));
+    if (isRequestToJoin(entry)) chat.askers.add(author);
+    if (own || isJoin || !isNews || isBlocked(author) || !isHeard(flags, entry, app.user)) return undefined;
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
     const text = isChange ? changeText(entry, author, app.user) : previewOf(entry);
     return { chat, entry, title, text };

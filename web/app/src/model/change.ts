@@ -14,7 +14,7 @@ export function changeText(change: Change | Extract<Item, { type: 'change' }>, b
     case 'created':
       return t('change-created', { ...actor, title: harmless(change.name) });
     case 'invited':
-      return t('change-invited', about(change.user));
+      return change.user === by ? t('change-asked', actor) : t('change-invited', about(change.user));
     case 'added':
       return t('change-added', about(change.user));
     case 'joined':
@@ -30,7 +30,7 @@ export function changeText(change: Change | Extract<Item, { type: 'change' }>, b
     case 'role':
       return t('change-role', { ...about(change.user), role: t('group-role', { role: change.role }) });
     case 'policy':
-      return t('change-policy', actor);
+      return t(change.open ? 'change-policy-open' : 'change-policy', actor);
     default:
       return t('change-other', actor);
   }

@@ -23,7 +23,9 @@ import type {
 import { isBlocked, noteBlock } from './blocks.js';
 import { serverNow } from './clock.js';
 import { nameSignal } from './directory.js';
+import type { Owner } from './faces.js';
 import { harmless } from './hidden.js';
+import { isRequestToJoin } from './joins.js';
 import { isMentionOf } from './notices.js';
 import { Offer } from './offer.js';
 import type { Recording } from './recorder.js';
@@ -89,6 +91,12 @@ export class Chat {
   readonly members = signal<RosterItem[] | undefined>(undefined);
   /** Size, description and policies of a group, once they are read. */
   readonly about = signal<Group | undefined>(undefined);
+  /** The pinned messages that the device can show, while the chat is open. The last one comes first. */
+  readonly pins = signal<readonly MessageItem[]>([]);
+  /** The server's last list of them. */
+  pinList: readonly { seq: number; id: string }[] = [];
+  /** Counts the changes of the pins that this page has made. */
+  readonly ownPinChanges = signal(0);
   /** The `seq` of the last change of the group that has come to this page. */
   readonly lastChange = signal(0);
   readonly online = signal(false);
@@ -100,6 +108,8 @@ export class Chat {
   readonly keyChanges = signal<readonly KeyChange[]>([]);
   /** `true` until the first query of the chat's encryption has ended, which also brings the changes of keys. */
   readonly awaitsKeyChanges = signal(true);
+  /** The users whose requests to join have come to this page, and whose additions have not. */
+  readonly askers = new Set<string>();
   conversation: string | undefined;
   /** Where in the list a chat belongs in which nothing is said yet. */
   openedAt = 0;
@@ -124,6 +134,11 @@ export class Chat {
 
   get with(): With {
     return this.user === undefined ? { group: this.group ?? '' } : { with: this.user };
+  }
+
+  /** The person or the group whose picture the chat has. */
+  get owner(): Owner {
+    return this.user === undefined ? { group: this.group ?? '' } : { user: this.user };
   }
 
   get isGroup(): boolean {
@@ -156,10 +171,25 @@ export class Chat {
     return role === 'owner' || role === 'admin';
   }
 
+  /** `true` if the user may change the pins, and the title and the picture of a group. */
+  get mayDescribe(): boolean {
+    const about = this.about.value;
+    return !this.isGroup || (this.standing.value === 'member' && (this.isAdmin || about?.policy.includes('members_describe') === true));
+  }
+
+  /** `true` while the user waits to be let into an open group. */
+  get isAsking(): boolean {
+    if (this.standing.value !== 'invited') return false;
+    const known = [this.last.value, this.newest.value?.item, ...this.timeline.items];
+    const invitations = known.flatMap((entry) => (entry && 'change' in entry && entry.change === 'invited' ? [entry] : []));
+    const latest = invitations.sort((one, other) => (one.seq ?? 0) - (other.seq ?? 0)).at(-1);
+    return latest !== undefined && isRequestToJoin(latest);
+  }
+
   get isWritable(): boolean {
     const about = this.about.value;
-    const isSilenced = about?.role === 'member' && about.policy.includes('only_admins_write');
-    return this.standing.value === 'member' && !this.blocked.value && !isSilenced;
+    const isSilenced = about !== undefined && !this.isAdmin && about.policy.includes('only_admins_write');
+    return (this.standing.value === 'member' || this.isAsking) && !this.blocked.value && !isSilenced;
   }
 
   /** Returns `true` if the words of this author are kept out of sight. In a direct chat they are from before the block, and stay. */
@@ -298,7 +328,13 @@ export class Chat {
       if (entry.seq > this.lastSeq.value && (entry.change === 'renamed' || entry.change === 'created')) this.name.value = harmless(entry.name);
       this.lastChange.value = entry.seq;
     }
-    this.count(entry.seq, own);
+    if (own || !isRequestToJoin(entry)) {
+      this.count(entry.seq, own);
+    } else {
+      // It does not count as unread.
+      this.unreadTold.value = this.unread;
+      this.lastSeq.value = Math.max(this.lastSeq.value, entry.seq);
+    }
   }
 
   /** Counts a message that has come or was sent. */

@@ -2,6 +2,7 @@
 
 import { signal, type Signal } from '@preact/signals';
 import { post } from './api.js';
+import { openFaces } from './faces.js';
 
 /** The most users that one request may name. */
 const PROFILES_MAX = 50;
@@ -27,6 +28,7 @@ let isAsking = false;
 /** Begins to use the directory as `user`. */
 export function openDirectory(user: string, stored: ReadonlyMap<string, string> = new Map(), hasSession = true): void {
   me = user;
+  openFaces(user);
   isSearchable = hasSession;
   learnedNames.value = stored;
 }

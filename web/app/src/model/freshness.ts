@@ -1,9 +1,10 @@
-/** Keeps display names up to date, because the server does not tell of a change. */
+/** Keeps display names and pictures up to date, because the server does not tell of a change. */
 
 import { effect } from '@preact/signals';
 import { isLookedAt } from './attention.js';
 import { now } from './clock.js';
 import { refreshProfiles } from './directory.js';
+import { refreshFaces } from './faces.js';
 
 /** Age at which the names are asked for again. */
 const KEPT_MS = 5 * 60_000;
@@ -15,5 +16,6 @@ export function followProfiles(): void {
     if (Math.abs(now() - askedAt) < KEPT_MS || !isLookedAt.value) return;
     askedAt = Date.now();
     refreshProfiles();
+    refreshFaces();
   });
 }

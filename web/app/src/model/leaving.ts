@@ -7,6 +7,7 @@ import type { Chat } from './chat.js';
 import type { DraftParts } from './draft-parts.js';
 import { uploads } from './files.js';
 import type { Memory } from './memory.js';
+import { forgetFaces } from './faces.js';
 import { forgetUser } from './signin.js';
 
 export class Leaving {
@@ -83,6 +84,6 @@ export class Leaving {
     forgetUser();
     // The next sign-in must not open the question about signing out again.
     history.replaceState(null, '');
-    location.reload();
+    void forgetFaces().then(() => location.reload());
   }
 }

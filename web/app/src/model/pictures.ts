@@ -10,6 +10,10 @@ const CANVAS_SIDE_MAX = 16_384;
 const THUMBNAIL_BYTES_MAX = 16_384;
 /** Lengths of a thumbnail's longer side. The first one that gives few enough bytes is taken. */
 const THUMBNAIL_SIDES = [320, 200, 100];
+const FACE_SIDE = 256;
+const FACE_BYTES_MAX = 32_768;
+/** The first quality that gives few enough bytes is taken. */
+const FACE_QUALITIES = [0.85, 0.6, 0.3];
 
 export interface Size {
   width: number;
@@ -76,6 +80,24 @@ export async function preparePicture(file: File, clean: () => Promise<Blob>, isF
     return { blob, name, ...size, ...small };
   } finally {
     bitmap.close();
+  }
+}
+
+/** Returns the middle of a picture as a square JPEG for a person or a group, `undefined` if the browser cannot make one. */
+export async function faceFrom(file: File): Promise<Blob | undefined> {
+  const isSafe = ((await formatOf(file)) !== undefined || mayBePicture(file)) && (await measure(file)) !== undefined && isCanvasFaithful();
+  const whole = isSafe ? await createImageBitmap(file).catch(() => undefined) : undefined;
+  if (!whole) return undefined;
+  const side = Math.min(whole.width, whole.height);
+  const square = await createImageBitmap(whole, (whole.width - side) / 2, (whole.height - side) / 2, side, side).finally(() => whole.close());
+  try {
+    for (const quality of FACE_QUALITIES) {
+      const face = await encode(square, { width: FACE_SIDE, height: FACE_SIDE }, 'image/jpeg', quality);
+      if (face.size <= FACE_BYTES_MAX) return face;
+    }
+    return undefined;
+  } finally {
+    square.close();
   }
 }
 

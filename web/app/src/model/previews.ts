@@ -2,10 +2,13 @@
 
 import type { Iris } from '@iris/sdk';
 import type { Chat } from './chat.js';
+import { foldJoins } from './joins.js';
 import { findMentions } from './unread.js';
 
 /** Chats that are read at the same time. */
 const READS_MAX = 4;
+/** Items in which the request to join is looked for, if the newest one is an addition. */
+const JOIN_SEARCH_MAX = 100;
 
 export class Previews {
   readonly #iris: Iris;
@@ -37,7 +40,9 @@ export class Previews {
   }
 
   async #read(chat: Chat): Promise<void> {
-    chat.takeNewest(await this.#iris.items(chat.with, { limit: 1 }), this.#iris.user);
+    let page = await this.#iris.items(chat.with, { limit: 1 });
+    if (page.items.some((item) => item.type === 'change' && item.change === 'added')) page = await this.#iris.items(chat.with, { limit: JOIN_SEARCH_MAX });
+    chat.takeNewest({ ...page, items: foldJoins(page.items) }, this.#iris.user);
     const seq = chat.mentionedAt.value;
     if (chat.isMentioned) {
       const { items } = await this.#iris.items(chat.with, { around: { seq }, limit: 1 });

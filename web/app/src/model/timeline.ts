@@ -2,6 +2,7 @@
 
 import type { Iris, Item, MessageReference, Position, Timeline as Window, TimelineState, With } from '@iris/sdk';
 import { signal } from '@preact/signals';
+import { foldJoins } from './joins.js';
 
 /** Items on the page at most. */
 const ITEMS_MAX = 160;
@@ -34,7 +35,7 @@ export class Timeline {
   open(iris: Iris, place: With, firstUnread: number): void {
     this.#window = iris.timeline(place, { limit: ITEMS_MAX });
     this.#window.subscribe((state) => {
-      this.state.value = state;
+      this.state.value = { ...state, items: foldJoins(state.items) };
     });
     this.go(firstUnread > 0 ? { to: 'unread', seq: firstUnread } : { to: 'end' });
   }

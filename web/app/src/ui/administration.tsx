@@ -10,7 +10,7 @@ import { Icon } from './icons.js';
 const CONSOLE = '/console.html';
 
 /** Only a hint: the server reads the role at each request of the console. */
-const isAdministrator = signal(false);
+export const isAdministrator = signal(false);
 
 export function ConsoleLink({ app }: { app: App }) {
   // A browser that waits for approval does not get further than `syncing`, and the console needs no keys.

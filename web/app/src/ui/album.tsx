@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { PictureItem } from '../model/albums.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { AuthorName } from './bubble.js';
+import { AuthorFace, AuthorName } from './bubble.js';
 import { RichText } from './rich-text.js';
 
 interface Props {
@@ -20,6 +20,7 @@ export function Album({ app, chat, first, opens, children }: Props): JSX.Element
   const own = first.from === app.user;
   return (
     <div class={`album${own ? ' is-own' : ''}${opens ? ' opens' : ''}`}>
+      {chat.isGroup && !own && opens && <AuthorFace user={first.from} />}
       {chat.isGroup && !own && opens && <AuthorName user={first.from} />}
       <div class="album-tiles">{children}</div>
       {first.text !== '' && (

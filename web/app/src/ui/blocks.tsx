@@ -30,7 +30,7 @@ export function BlockedPeople({ app }: { app: App }): JSX.Element | null {
       <ul class="member-list">
         {users.map((user) => (
           <li key={user} class="member">
-            <Avatar name={displayName(user)} size="s" />
+            <Avatar name={displayName(user)} of={{ user }} size="s" />
             <span class="member-name">
               <PersonName user={user} />
             </span>

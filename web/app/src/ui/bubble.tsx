@@ -16,6 +16,7 @@ import { DoubtMark } from './doubt.js';
 import { useGestures } from './gestures.js';
 import { Icon, Ticks } from './icons.js';
 import type { MenuRequest } from './menu.js';
+import { Avatar } from './parts.js';
 import { Poll } from './poll.js';
 import { RichText } from './rich-text.js';
 
@@ -89,6 +90,7 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
       onPointerLeave={() => setHovered(false)}
       {...gestures}
     >
+      {chat.isGroup && !own && opens && !isTile && <AuthorFace user={item.from} />}
       <div class="bubble">
         {chat.isGroup && !own && opens && !isTile && <AuthorName user={item.from} />}
         {item.doubtful && <DoubtMark item={item} own={own} tabIndex={tabIndex} />}
@@ -105,6 +107,10 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
       {item.type === 'message' && item.reactions.some(({ emoji }) => !isVote(item.poll, emoji)) && <Reactions app={app} chat={chat} item={item} tabIndex={tabIndex} />}
     </article>
   );
+}
+
+export function AuthorFace({ user }: { user: string }): JSX.Element {
+  return <Avatar name={displayName(user)} of={{ user }} size="xs" />;
 }
 
 export function AuthorName({ user }: { user: string }): JSX.Element {

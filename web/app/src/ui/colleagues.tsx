@@ -62,7 +62,7 @@ export function Picks({ users, add }: { users: readonly string[]; add: (user: st
     <>
       {users.map((user) => (
         <button key={user} type="button" class="pick" onClick={(event) => pick(event.currentTarget, user)}>
-          <Avatar name={displayName(user)} size="s" />
+          <Avatar name={displayName(user)} of={{ user }} size="s" />
           <PersonName user={user} />
           <Icon name="plus" size={18} />
         </button>

@@ -74,7 +74,7 @@ export function useCompletion(app: App, chat: Chat, text: string, caret: number,
             </>
           ) : (
             <>
-              <Avatar name={displayName(user)} size="s" />
+              <Avatar name={displayName(user)} of={{ user }} size="s" />
               <span>{displayName(user)}</span>
             </>
           )}

@@ -5,10 +5,12 @@ import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName, isSuspended, refreshProfile } from '../model/directory.js';
+import { refreshFaces } from '../model/faces.js';
 import { lastSeen } from '../model/format.js';
 import { t } from '../model/words.js';
 import { PutAside } from './attach.js';
 import { BotNote } from './bots.js';
+import { BrowseButton } from './browse-groups.js';
 import { BusyBanner } from './busy.js';
 import { Composer } from './composer.js';
 import { DropZone } from './drop.js';
@@ -16,6 +18,7 @@ import { Confirm } from './forms.js';
 import { Icon, Logo } from './icons.js';
 import { Lock } from './lock.js';
 import { ChatAvatar, IconButton } from './parts.js';
+import { PinBar } from './pins.js';
 import { EncryptedByOthers } from './plain.js';
 import { ChatSearch } from './search.js';
 import { Timeline } from './timeline.js';
@@ -46,10 +49,12 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
         <IconButton icon="info" label={t('chat-info')} onClick={() => (app.panel.value = app.panel.value === 'info' ? 'none' : 'info')} />
       </header>
       <BotNote app={app} chat={chat} />
+      <PinBar key={chat.key} app={app} chat={chat} />
       {isSearching && <ChatSearch app={app} chat={chat} close={() => search(false)} />}
       <Timeline key={chat.key} app={app} chat={chat} />
       <EncryptedByOthers app={app} chat={chat} />
       <BusyBanner app={app} />
+      {chat.isAsking && <Asking app={app} chat={chat} />}
       <Foot app={app} chat={chat} />
     </section>
   );
@@ -63,8 +68,24 @@ function useFacts(app: App, chat: Chat): void {
     // After a failure the next change or connection tries again.
     app.iris.groups.get(chat.group).then((about) => (chat.about.value = about), () => undefined);
   }, [chat, isLive, chat.standing.value, chat.lastChange.value]);
+  useEffect(() => refreshFaces(chat.owner), [chat]);
   // A suspension closes the person's connections.
   useEffect(() => void (chat.user !== undefined && refreshProfile(chat.user)), [chat, chat.online.value]);
+}
+
+/** Says that the user waits to be let into an open group. */
+function Asking({ app, chat }: { app: App; chat: Chat }): JSX.Element {
+  const about = chat.about.value;
+  const state = about?.members === 0 ? 'open-groups-wait-empty' : about && !about.open ? 'open-groups-wait-closed' : 'open-groups-wait';
+  const withdraw = (): void => void app.run(() => app.iris.groups.leave(chat.group ?? '')).then(() => app.refresh());
+  return (
+    <div class="composer-note" role="status">
+      <p>{t(state)}</p>
+      <button type="button" class="link" onClick={withdraw}>
+        {t('open-groups-withdraw')}
+      </button>
+    </div>
+  );
 }
 
 /** Where one writes, or why one cannot. */
@@ -72,7 +93,7 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
   const group = chat.group ?? '';
   const answer = (work: () => Promise<void>) => void app.run(work).then(() => app.refresh());
   const [isDeclining, setDeclining] = useState(false);
-  if (chat.standing.value === 'invited') {
+  if (chat.standing.value === 'invited' && !chat.isAsking) {
     return (
       <div class="composer-note">
         <p>{t('chat-invited')}</p>
@@ -134,7 +155,7 @@ function Presence({ app, chat }: { app: App; chat: Chat }) {
   }
   if (chat.isGroup) {
     const value = chat.standing.value === 'gone' ? undefined : chat.about.value?.members;
-    return value === undefined ? null : <span class="bar-status">{t('chat-members', { count: value })}</span>;
+    return value === undefined ? null : <span class="bar-status">{t(chat.about.value?.open ? 'open-groups-members' : 'chat-members', { count: value })}</span>;
   }
   if (chat.online.value) return <span class="bar-status is-online">{t('chat-online')}</span>;
   if (isSuspended(chat.user ?? '')) return <span class="bar-status">{t('chat-suspended')}</span>;
@@ -152,6 +173,7 @@ export function NoConversation({ app }: { app: App }) {
       <button type="button" class="button" onClick={() => (app.dialog.value = 'newChat')}>
         <Icon name="compose" size={18} /> {t('list-new-chat')}
       </button>
+      <BrowseButton app={app} />
     </section>
   );
 }

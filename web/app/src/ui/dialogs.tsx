@@ -5,12 +5,15 @@ import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { isColleague, openGroup } from '../model/open-groups.js';
 import { t } from '../model/words.js';
 import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
+import { BrowseGroups } from './browse-groups.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, useEnter, usePerson } from './names.js';
+import { Readers } from './openness.js';
 import { Avatar, Dialog, IconButton, NotesAvatar, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
 import { ResetIdentity } from './recovery.js';
@@ -25,6 +28,8 @@ export function Dialogs({ app }: { app: App }) {
       return <NewChat app={app} close={close} />;
     case 'newGroup':
       return <NewGroup app={app} close={close} />;
+    case 'browseGroups':
+      return <BrowseGroups app={app} close={close} />;
     case 'signOut':
       return <SignOut app={app} close={close} />;
     case 'addDevice':
@@ -85,6 +90,14 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
               {t('dialogs-new-group')}
             </button>
           )}
+          {isColleague.value && typed.is === 'nothing' && (
+            <button type="button" class="pick" onClick={() => (app.dialog.value = 'browseGroups')}>
+              <span class="avatar avatar-m avatar-icon">
+                <Icon name="globe" />
+              </span>
+              {t('open-groups-browse')}
+            </button>
+          )}
           {(typed.is === 'nothing' || chosen === app.user || matches.includes(app.user)) && (
             <button type="button" class="pick" onClick={() => open(app.user)}>
               <NotesAvatar />
@@ -101,7 +114,7 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
           )}
           {offered.map((user) => (
             <button key={user} type="button" class="pick" onClick={() => open(user)}>
-              <Avatar name={displayName(user)} />
+              <Avatar name={displayName(user)} of={{ user }} />
               <PersonName user={user} />
             </button>
           ))}
@@ -112,8 +125,8 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
 }
 
 /** What the switches of a new group say. */
-function policy(isAdding: boolean, isOpen: boolean): Policy[] {
-  return [...(isAdding ? (['admins_add'] as const) : []), ...(isOpen ? (['open_history'] as const) : [])];
+function policy(isAdding: boolean, showsHistory: boolean): Policy[] {
+  return [...(isAdding ? (['admins_add'] as const) : []), ...(showsHistory ? (['open_history'] as const) : [])];
 }
 
 function NewGroup({ app, close }: { app: App; close: () => void }) {
@@ -122,6 +135,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
   const [members, setMembers] = useState<string[]>([]);
   const [isBusy, setBusy] = useState(false);
   const [isAdding, setAdding] = useState(true);
+  const [showsHistory, setShowsHistory] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const { users: others, everybody } = useColleagues(app.user, people(app.chats.value.values()));
   const { typed, matches } = usePerson(person, others);
@@ -140,8 +154,10 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
     setBusy(true);
     let group = '';
     const isDone = await app.run(async () => {
-      group = await app.iris.groups.create({ name: name.trim(), members, policy: policy(isAdding, isOpen) });
+      group = await app.iris.groups.create({ name: name.trim(), members, policy: policy(isAdding, showsHistory) });
     });
+    // After a failure the group is there, and closed.
+    if (isDone && isOpen) await app.run(() => openGroup(app, group));
     setBusy(false);
     if (!isDone) return;
     close();
@@ -204,7 +220,9 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
           <Picks users={offered} add={add} />
         </div>
         <Switch label={t('dialogs-add-people-without-asking')} hint={t('dialogs-off-they-are-invited')} on={isAdding} set={setAdding} />
-        <Switch label={t('new-members-see-older')} on={isOpen} set={setOpen} />
+        <Switch label={t('new-members-see-older')} on={showsHistory || isOpen} disabled={isOpen} set={setShowsHistory} />
+        {isColleague.value && <Switch label={t('open-groups-switch')} on={isOpen} set={setOpen} />}
+        {isOpen && <Readers />}
         <button type="submit" class="button button-wide" disabled={name.trim() === '' || isBusy}>
           {t('dialogs-create-group')}
         </button>

@@ -46,7 +46,7 @@ export function Forward({ app, from, item, close }: { app: App; from: Chat; item
         <div class="pick-list">
           {offered.map((chat) => (
             <label key={chat.key} class="pick">
-              <Avatar name={chat.name} size="s" group={chat.isGroup} />
+              <Avatar name={chat.name} of={chat.owner} size="s" group={chat.isGroup} />
               <span>{chat.name}</span>
               <input
                 type="checkbox"

@@ -1,13 +1,14 @@
 /** The name, description and policies of a group. */
 
 import type { Group, Policy } from '@iris/sdk';
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { ApiError } from '../model/api.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
+import { Openness, ShareHistory } from './openness.js';
 import { Switch } from './parts.js';
 
 /** Bytes of a description, as the protocol says. */
@@ -45,6 +46,7 @@ export function GroupSettings(props: Props): JSX.Element {
           </button>
         )}
       </div>
+      <Openness {...props} />
       <Policies {...props} isFixed={!leads} />
       {isDescribing && <Describe {...props} close={() => setDescribing(false)} />}
     </>
@@ -112,7 +114,10 @@ function Policies({ app, about, reload, isFixed }: Props & { isFixed: boolean })
       <summary>{t('group-settings-permissions')}</summary>
       {isFixed && <p class="hint">{t('group-settings-only-admins-change-these')}</p>}
       {POLICIES.map(({ policy, ...words }) => (
-        <Switch key={policy} {...words} on={shown.includes(policy)} disabled={isFixed} set={(on) => void set(policy, on)} />
+        <Fragment key={policy}>
+          <Switch {...words} on={shown.includes(policy)} disabled={isFixed || (policy === 'open_history' && about.open === true)} set={(on) => void set(policy, on)} />
+          {policy === 'open_history' && about.policy.includes(policy) && !about.open && !isFixed && <ShareHistory app={app} about={about} />}
+        </Fragment>
       ))}
     </details>
   );

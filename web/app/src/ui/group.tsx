@@ -24,6 +24,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const [next, setNext] = useState<string | null>(null);
   const [confirmation, confirm] = useState<Confirmation>();
   const [outsiders, setOutsiders] = useState<string[]>();
+  const [askers, setAskers] = useState<string[]>([]);
   const about = chat.about.value;
   const name = chat.group ?? '';
   const members = chat.members.value;
@@ -33,6 +34,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
       chat.members.value = after === undefined ? page.items : [...(chat.members.value ?? []), ...page.items];
       setNext(page.next);
       chat.about.value = await app.iris.groups.get(name);
+      setAskers(chat.about.value.open && chat.about.value.invited > 0 ? await app.iris.groups.askers(name) : []);
       // The client compares the roster with the readers, and names those whom it lacks.
       await app.keys.readConversation(chat);
     });
@@ -60,7 +62,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const leave = () =>
     confirm({
       title: t('group-leave-this-group'),
-      text: t('group-get-no-further-messages', { name: chat.name.value, successor: aboutSuccessor(mine, about?.members) }),
+      text: t(about?.open ? 'open-groups-leave' : 'group-get-no-further-messages', { name: chat.name.value, successor: aboutSuccessor(mine, about?.members) }),
       verb: t('group-leave'),
       work: () => app.iris.groups.leave(name).then(() => say(t('group-you-left-group'))),
     });
@@ -72,11 +74,11 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
         <h3>{members && about ? aboutSize(next === null ? members.length + unlisted.length : about.members + about.invited) : t('members')}</h3>
         <ul class="member-list">
           {members?.map((member) => (
-            <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} mine={mine} act={act} confirm={confirm} />
+            <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} isAsking={askers.includes(member.user)} mine={mine} act={act} confirm={confirm} />
           ))}
           {unlisted.map((user) => (
             <li key={user} class="member">
-              <Avatar name={displayName(user)} size="s" />
+              <Avatar name={displayName(user)} of={{ user }} size="s" />
               <span class="member-name">
                 <PersonName user={user} />
                 <small class="member-note is-wrong">{t('group-can-read-along-but')}</small>
@@ -218,12 +220,14 @@ interface LineProps {
   group: string;
   member: RosterItem;
   note: string | undefined;
+  /** The user waits to be let into an open group. */
+  isAsking: boolean;
   mine: RosterItem['role'] | undefined;
   act: (work: () => Promise<unknown>, done: string) => void;
   confirm: (confirmation: Confirmation) => void;
 }
 
-function MemberLine({ app, group, member, note, mine, act, confirm }: LineProps) {
+function MemberLine({ app, group, member, note, isAsking, mine, act, confirm }: LineProps) {
   const { user, role } = member;
   const mayRemove = user !== app.user && (mine === 'owner' || (mine === 'admin' && (role === 'member' || role === 'invited')));
   const name = displayName(user);
@@ -239,16 +243,21 @@ function MemberLine({ app, group, member, note, mine, act, confirm }: LineProps)
   };
   return (
     <li class="member">
-      <Avatar name={displayName(user)} size="s" />
+      <Avatar name={displayName(user)} of={{ user }} size="s" />
       <span class="member-name">
         <PersonName user={user} />
         {user === app.user && <small> {t('group-you')}</small>}
-        {role === 'invited' && <small> {t('group-invited')}</small>}
+        {role === 'invited' && <small> {t(isAsking ? 'open-groups-asks' : 'group-invited')}</small>}
         {note && <small class="member-note">{note}</small>}
       </span>
+      {isAsking && mine !== 'invited' && (
+        <button type="button" class="link" onClick={() => act(() => app.iris.groups.add(group, user), `${t('group-added')} ${name}`)}>
+          {t('open-groups-let-in')}
+        </button>
+      )}
       {mayRemove && role === 'invited' ? (
         <button type="button" class="link" onClick={() => act(remove, t('group-removed', { name }))}>
-          {t('group-withdraw')}
+          {t(isAsking ? 'open-groups-refuse' : 'group-withdraw')}
         </button>
       ) : mayRemove ? (
         <select class="field field-small" aria-label={t('group-role-of', { user })} value={role} onChange={(event) => choose(event.currentTarget)}>

@@ -86,7 +86,7 @@ export function FoundColleagues({ users, open }: { users: readonly string[]; ope
         {users.map((user) => (
           <li key={user}>
             <button type="button" class="hit is-person" onClick={() => open(user)}>
-              <Avatar name={displayName(user)} size="s" />
+              <Avatar name={displayName(user)} of={{ user }} size="s" />
               <PersonName user={user} />
             </button>
           </li>

@@ -11,6 +11,7 @@ import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { Limits } from './limits.js';
 import { PersonName } from './names.js';
+import { Readers } from './openness.js';
 import { IconButton, SidePanel, Switch } from './parts.js';
 import { TurnOnButton } from './plain.js';
 import { rich } from './rich.js';
@@ -82,6 +83,12 @@ export function EncryptionPanel({ app, chat, close }: Props & { close: () => voi
         <p class="hint">{text}</p>
         {!app.keys.isOn && <TurnOnButton app={app} />}
       </div>
+      {chat.about.value?.open && (
+        <section aria-label={t('open-groups-open-group')}>
+          <h3>{t('open-groups-open-group')}</h3>
+          <Readers />
+        </section>
+      )}
       {app.keys.isOn && <Details app={app} chat={chat} />}
     </SidePanel>
   );

@@ -11,6 +11,7 @@ import { displayName } from '../model/directory.js';
 import { QUICK_REACTIONS } from '../model/emoji.js';
 import { saveFile } from '../model/files.js';
 import { lineOf } from '../model/items.js';
+import { PINS_MAX, setPin } from '../model/pins.js';
 import { announce } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { ConfirmBlock } from './blocks.js';
@@ -26,7 +27,7 @@ import { Report } from './report.js';
 const MARGIN = 8;
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
-type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete' | 'block' | 'report';
+type View = 'menu' | 'reactions' | 'emoji' | 'forward' | 'info' | 'delete' | 'block' | 'report' | 'pin';
 
 /** The message whose menu is open, the point at which it was asked for, and its first view. */
 export interface MenuRequest {
@@ -71,6 +72,9 @@ export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
   if (view === 'info') return <MessageInfo app={app} chat={chat} item={item} close={close} />;
   if (view === 'block') return <ConfirmBlock app={app} user={item.from} close={close} />;
   if (view === 'report') return <Report app={app} chat={chat} item={item} close={close} />;
+  if (view === 'pin') {
+    return <Confirm title={t('pins-full')} text={t('pins-full-text', { count: PINS_MAX })} verb={t('pins-pin')} isHarmless work={() => setPin(app, chat, item, true)} close={close} />;
+  }
   if (view === 'delete') {
     const text = item.from === app.user ? t('delete-own') : t('delete-as-admin', { name: displayName(item.from) });
     const work = (): Promise<void> => app.iris.delete(chat.with, item).then(() => announce(t('message-deleted-by-you')));
@@ -113,12 +117,15 @@ export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
 
 function entriesOf(app: App, chat: Chat, item: MessageItem): Entry[] {
   const hasReaders = chat.isGroup && item.from === app.user && item.seq !== undefined;
+  const isPinned = chat.pins.value.some(({ key }) => key === item.key);
+  const pin = !isPinned && chat.pins.value.length >= PINS_MAX ? 'pin' : (): void => void app.run(() => setPin(app, chat, item, !isPinned));
   const entries: (Entry | false)[] = [
     canAnswer(app, chat, item) && { icon: 'reply', label: t('menu-reply'), leadsTo: () => chat.beginReply(item) },
     canEdit(app, chat, item) && { icon: 'compose', label: t('menu-edit'), leadsTo: () => chat.beginEdit(item) },
     item.text !== '' && { icon: 'copy', label: t('menu-copy'), leadsTo: () => copy(item.text) },
     item.file !== undefined && { icon: 'download', label: t('menu-save'), leadsTo: () => void saveFile(app, chat, item) },
     { icon: 'forward', label: t('menu-forward'), leadsTo: 'forward' },
+    canAnswer(app, chat, item) && chat.mayDescribe && !chat.isAsking && { icon: 'pin', label: t(isPinned ? 'pins-unpin' : 'pins-pin'), leadsTo: pin },
     (hasReaders || item.reactions.length > 0) && { icon: 'info', label: hasReaders ? t('menu-readers') : t('menu-reactions'), leadsTo: 'info' },
     chat.isGroup && item.from !== app.user && !isBlocked(item.from) && { icon: 'block', label: t('panels-block', { name: displayName(item.from) }), leadsTo: 'block' },
     app.keys.isOn && item.from !== app.user && { icon: 'alert', label: t('report-menu'), leadsTo: 'report' },

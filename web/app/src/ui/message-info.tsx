@@ -73,7 +73,7 @@ function People({ title, users, note }: { title: string; users: readonly string[
       <ul>
         {users.slice(0, PEOPLE_MAX).map((user) => (
           <li key={user} class="member">
-            <Avatar name={displayName(user)} size="s" />
+            <Avatar name={displayName(user)} of={{ user }} size="s" />
             <span class="member-name">{displayName(user)}</span>
             {note && <bdi class="people-note">{note(user)}</bdi>}
           </li>

@@ -16,6 +16,7 @@ import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
 import { ExportButton } from './export.js';
 import { GalleryPanel } from './gallery.js';
+import { ChangeFace } from './face.js';
 import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
 import { EncryptionPanel } from './lock.js';
@@ -60,12 +61,13 @@ function Settings({ app, close }: { app: App; close: () => void }) {
   return (
     <SidePanel title={t('panels-settings')} close={close}>
       <div class="person-card">
-        <Avatar name={displayName(app.user)} size="l" />
+        <Avatar name={displayName(app.user)} of={{ user: app.user }} size="l" />
         <div>
           <strong>
             <PersonName user={app.user} />
           </strong>
           {app.session.isAccount && <OwnName user={app.user} />}
+          <ChangeFace of={{ user: app.user }} name={displayName(app.user)} />
         </div>
       </div>
       <section aria-label={t('panels-appearance')}>
@@ -201,6 +203,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
       <div class="person-big">
         <ChatAvatar chat={chat} size="xl" />
         <h3>{chat.name.value}</h3>
+        {chat.isGroup && chat.mayDescribe && <ChangeFace of={chat.owner} name={chat.name.value} />}
       </div>
       {chat.conversation !== undefined && (
         <section aria-label={t('panels-this-chat')}>

@@ -1,18 +1,30 @@
 /** Small parts that many components use. */
 
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isBlocked } from '../model/blocks.js';
 import type { Chat } from '../model/chat.js';
+import { faceOf, type Owner } from '../model/faces.js';
 import { colourOf, initials } from '../model/format.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { Voice } from './voice.js';
 
-export function Avatar(props: { name: string; size?: 's' | 'm' | 'l' | 'xl'; group?: boolean; online?: boolean }) {
-  const { name, size = 'm', group = false, online = false } = props;
+interface AvatarProps {
+  name: string;
+  /** Whose picture takes the place of the initials. */
+  of?: Owner;
+  size?: 'xs' | 's' | 'm' | 'l' | 'xl';
+  group?: boolean;
+  online?: boolean;
+}
+
+export function Avatar({ name, of, size = 'm', group = false, online = false }: AvatarProps) {
+  const face = of && !('user' in of && isBlocked(of.user)) ? faceOf(of) : undefined;
+  const [broken, setBroken] = useState<string>();
   return (
-    <span class={`avatar avatar-${size} colour-${colourOf(name)}${group ? ' avatar-group' : ''}`} aria-hidden="true">
-      {initials(name)}
+    <span class={`avatar avatar-${size} colour-${colourOf(name)}${group ? ' avatar-group' : ''}`} data-initials={initials(name)} aria-hidden="true">
+      {face !== undefined && face !== broken && <img src={face} alt="" onError={() => setBroken(face)} />}
       {online && <span class="avatar-online" />}
     </span>
   );
@@ -21,7 +33,7 @@ export function Avatar(props: { name: string; size?: 's' | 'm' | 'l' | 'xl'; gro
 /** The picture of a chat. */
 export function ChatAvatar({ chat, size = 'm' }: { chat: Chat; size?: 's' | 'm' | 'xl' }): JSX.Element {
   if (chat.isNotes) return <NotesAvatar size={size} />;
-  return <Avatar name={chat.name.value} size={size} group={chat.isGroup} online={chat.online.value} />;
+  return <Avatar name={chat.name.value} of={chat.owner} size={size} group={chat.isGroup} online={chat.online.value} />;
 }
 
 export function NotesAvatar({ size = 'm' }: { size?: 's' | 'm' | 'xl' }): JSX.Element {

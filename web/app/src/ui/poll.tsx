@@ -34,7 +34,7 @@ export function Poll({ app, chat, item, poll, tabIndex }: Props): JSX.Element {
     if (isSent) announce(takesBack ? t('poll-vote-removed') : t('poll-vote-added'));
   };
   return (
-    <div class={`poll${poll.multiple ? ' is-multiple' : ''}`} role="group" aria-label={t('poll-label', { question: drawable(poll.question) })}>
+    <fieldset class={`poll${poll.multiple ? ' is-multiple' : ''}`} aria-label={t('poll-label', { question: drawable(poll.question) })}>
       <strong dir="auto">{drawable(poll.question)}</strong>
       <small>{poll.multiple ? t('poll-choose-several') : t('poll-choose-one')}</small>
       {poll.options.map(({ text, voters }, at) => (
@@ -57,7 +57,7 @@ export function Poll({ app, chat, item, poll, tabIndex }: Props): JSX.Element {
         </button>
       )}
       {showsVoters && <Voters poll={poll} me={app.user} close={() => setShowsVoters(false)} />}
-    </div>
+    </fieldset>
   );
 }
 

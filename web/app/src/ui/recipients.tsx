@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { type ChatKey, directKey } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
+import type { Owner } from '../model/faces.js';
 import { listed } from '../model/list.js';
 import { t } from '../model/words.js';
 import { useFurtherColleagues } from './list-search.js';
@@ -17,6 +18,7 @@ export interface Recipient {
   key: ChatKey;
   name: string;
   isGroup: boolean;
+  owner: Owner;
 }
 
 /** Returns the field, and the chats and colleagues that match it. */
@@ -25,8 +27,8 @@ export function useRecipients(app: App): { field: JSX.Element; matching: Recipie
   const chats = listed(app.chats.value.values(), { filter, archived: false });
   const colleagues = useFurtherColleagues(filter, chats);
   const matching = [
-    ...chats.filter((chat) => chat.isWritable).map(({ key, name, isGroup }) => ({ key, name: name.value, isGroup })),
-    ...colleagues.map((user) => ({ key: directKey(user), name: displayName(user), isGroup: false })),
+    ...chats.filter((chat) => chat.isWritable).map(({ key, name, isGroup, owner }) => ({ key, name: name.value, isGroup, owner })),
+    ...colleagues.map((user) => ({ key: directKey(user), name: displayName(user), isGroup: false, owner: { user } })),
   ];
   const field = (
     <input class="field" type="search" autofocus placeholder={t('forward-search')} aria-label={t('forward-search')} value={filter} onInput={(event) => setFilter(event.currentTarget.value)} />

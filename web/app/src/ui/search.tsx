@@ -118,7 +118,7 @@ function HitRow({ app, hit, text }: { app: App; hit: Hit; text: string }): JSX.E
   return (
     <li>
       <button type="button" class="hit" onClick={open}>
-        <Avatar name={chat.name.value} size="s" group={chat.isGroup} />
+        <Avatar name={chat.name.value} of={chat.owner} size="s" group={chat.isGroup} />
         <span class="chat-row-text">
           <span class="chat-row-line">
             <span class="chat-row-name">{chat.name.value}</span>

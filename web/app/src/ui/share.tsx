@@ -56,9 +56,9 @@ function ShareDialog({ app, text, files }: Shared & { app: App }): JSX.Element {
       </p>
       {field}
       <div class="pick-list">
-        {matching.map(({ key, name, isGroup }) => (
+        {matching.map(({ key, name, isGroup, owner }) => (
           <button key={key} type="button" class="pick" onClick={() => choose(key)}>
-            <Avatar name={name} size="s" group={isGroup} />
+            <Avatar name={name} of={owner} size="s" group={isGroup} />
             <span>{name}</span>
           </button>
         ))}

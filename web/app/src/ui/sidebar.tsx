@@ -13,8 +13,10 @@ import { isMessage } from '../model/outbox.js';
 import { isBeforeNewKeys, isClosed } from '../model/past.js';
 import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
+import { BrowseButton } from './browse-groups.js';
 import { BusyBanner } from './busy.js';
 import { CatchingUp } from './catching-up.js';
+import { DefaultGroupOffer } from './default-group.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { FoundColleagues, type Narrowing, SearchField, SearchFilters, useFurtherColleagues } from './list-search.js';
 import { MoveOffer } from './moved.js';
@@ -69,6 +71,7 @@ export function Sidebar({ app }: { app: App }) {
       <EncryptionOffer app={app} />
       <RecoveryNotice app={app} />
       <WeakPasswordNotice app={app} />
+      <DefaultGroupOffer app={app} />
       <div class="chat-list" ref={list}>
         {chats.length > 0 && (
           <div role="list">
@@ -177,6 +180,7 @@ function Preview({ app, chat }: { app: App; chat: Chat }) {
       </span>
     );
   }
+  if (chat.isAsking) return <span class="chat-row-preview">{t('open-groups-asking')}</span>;
   return <span class="chat-row-preview">{chat.standing.value === 'invited' ? t('list-invited') : <LastMessage app={app} chat={chat} />}</span>;
 }
 
@@ -235,6 +239,7 @@ function Nothing({ app }: { app: App }) {
           {t('list-start')}
         </button>
       )}
+      {!app.showArchived.value && <BrowseButton app={app} />}
     </div>
   );
 }

@@ -90,7 +90,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
         onKeyDown={moveFocus}
         onFocusIn={({ target }) => setFocused((target as Element).closest<HTMLElement>('[data-key]')?.dataset.key)}
       >
-        <div class="timeline-column">
+        <div class={`timeline-column${chat.isGroup ? ' has-faces' : ''}`}>
           {isOnItsWay ? <Skeletons /> : lastClosed ? <Closed last={lastClosed} /> : <Top app={app} chat={chat} />}
           {!isOnItsWay && rows}
           {!has_newer && !loading && <Lines app={app} chat={chat} lines={lines.get(items.length)} />}
@@ -140,6 +140,10 @@ function Top({ app, chat }: Props): JSX.Element {
   if (loading || (lacksOlder && items.length === 0)) return <Skeletons />;
   if (lacksOlder) return <span class="spinner spinner-line" aria-hidden="true" />;
   if (chat.isNotes) return <p class="beginning">{t('chat-notes-beginning')}</p>;
+  if (chat.isAsking) return <p class="beginning" dir="auto">{chat.about.value?.description}</p>;
+  const [first] = items;
+  const isLateEntry = first?.type === 'change' && ['invited', 'added', 'joined'].includes(first.change) && !chat.about.value?.open;
+  if (isLateEntry) return <p class="beginning">{t('open-groups-earlier-hidden')}</p>;
   const isStranger = chat.user !== undefined && chat.user !== app.user && isUnlisted(chat.user) && !isAnswered(chat);
   const begun = chat.isGroup ? 'chat-beginning-of-group' : 'chat-beginning';
   return (

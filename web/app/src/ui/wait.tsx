@@ -53,7 +53,7 @@ function reasonOf(chat: Chat, { name, user = '', old_server }: SendWaits): strin
     case 'not_approved':
       return t('wait-not-sent-yet-iris');
     case 'not_admitted':
-      return t('wait-not-sent-yet-member');
+      return t(chat.isAsking ? 'open-groups-not-sent' : 'wait-not-sent-yet-member');
     case 'unconfirmed':
       return t('wait-not-sent-yet-first');
   }

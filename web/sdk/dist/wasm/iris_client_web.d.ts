@@ -2,6 +2,26 @@
 /* eslint-disable */
 
 /**
+ * A running export.
+ */
+export class Exporter {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Begins the export that `plan` describes in JSON.
+     */
+    constructor(plan: string);
+    /**
+     * Takes the answer to the last request, and returns the next request as JSON.
+     */
+    step(answer: string, bytes: Uint8Array | number[]): string;
+    /**
+     * Returns the bytes of the request `write`.
+     */
+    takeBytes(): Uint8Array;
+}
+
+/**
  * State machine of a client: one device of a user.
  */
 export class Machine {
@@ -120,12 +140,16 @@ export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembl
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
+    readonly __wbg_exporter_free: (a: number, b: number) => void;
     readonly __wbg_machine_free: (a: number, b: number) => void;
     readonly __wbg_opener_free: (a: number, b: number) => void;
     readonly __wbg_sealer_free: (a: number, b: number) => void;
     readonly check: (a: number, b: number) => [number, number];
     readonly commands: () => [number, number];
     readonly createInvitation: (a: number, b: number) => [number, number, number, number];
+    readonly exporter_new: (a: number, b: number) => [number, number, number];
+    readonly exporter_step: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
+    readonly exporter_takeBytes: (a: number) => [number, number];
     readonly fileBytesMax: () => number;
     readonly isMedia: (a: number, b: number) => number;
     readonly machine_addEntropy: (a: number, b: number, c: number) => [number, number];

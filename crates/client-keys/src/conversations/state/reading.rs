@@ -9,6 +9,7 @@ use iris_types::limits::{EARLIER_KEY_EVENTS_MAX, EARLIER_KEY_EVENTS_PAGE};
 use iris_types::{KeyEventNumber, UserId};
 
 use super::floors::KnownFloors;
+use super::opening::{has_marker, open_from};
 use crate::users::Moment;
 
 /// Progress of reading a key log.
@@ -132,7 +133,8 @@ pub(crate) struct Replay {
 /// Progress of the check for one user's root keys.
 #[derive(Debug)]
 pub(crate) struct GrantCheck {
-    pub(crate) asker: (UserId, ListMark),
+    /// `None` if the check only follows the root keys to the end of the key log.
+    pub(crate) asker: Option<(UserId, ListMark)>,
     pub(crate) roots: BTreeMap<KeyEventNumber, RootKey>,
     pub(crate) walk: Walk,
     /// The last key event that has to be checked.
@@ -153,11 +155,19 @@ pub(crate) struct Grants {
 
 impl GrantCheck {
     pub(crate) fn grant(&mut self) {
-        let (user, list) = &self.asker;
+        let Some((user, list)) = &self.asker else { return }; // Nothing is granted on the way.
         let admission = self.walk.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
         let admission = admission.filter(|it| it.list.is_some_and(|mark| mark.identity == list.identity));
         if let Some(since) = admission.and_then(|admission| admission.since) {
-            let reach = self.walk.floors.reach(user, since);
+            let mut reach = self.walk.floors.reach(user, since);
+            let mut since = since;
+            // Each member of an open group reads all of it.
+            if let Some(open) = self.walk.admissions.as_ref().filter(|it| has_marker(it))
+                && let Some(from) = open.history_from
+            {
+                since = since.min(from);
+                reach = open_from(open, &self.walk.floors).map_or(reach, |from| from.min(reach));
+            }
             self.grants.signed.extend(self.proven.iter().filter(|epoch| since <= **epoch));
             self.grants.granted.extend(self.proven.extract_if(.., |epoch| reach <= *epoch));
         }

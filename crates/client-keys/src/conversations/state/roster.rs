@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::limits::GROUP_ROSTER_MAX;
-use iris_types::{GroupSummary, Policy, RosterPage, UserId};
+use iris_types::{GroupSummary, Policy, Role, RosterPage, Seq, UserId};
 
 /// The server's word about the users of a conversation.
 #[derive(Clone, Debug, Default)]
@@ -11,6 +11,11 @@ pub(crate) struct Roster {
     /// `true` for members, `false` for invited users.
     pub(crate) users: BTreeMap<UserId, bool>,
     pub(crate) has_open_history: bool,
+    pub(crate) is_open: bool,
+    /// `true` if this device's user is an admin.
+    pub(crate) is_admin: bool,
+    /// The first of the invited users of an open group who have asked to join, each with the `seq` of the request.
+    pub(crate) askers: BTreeMap<UserId, Seq>,
 }
 
 impl Roster {
@@ -27,6 +32,8 @@ pub(crate) struct RosterState {
     pub(crate) round: u32,
     pub(crate) has_users: bool,
     pub(crate) has_policy: bool,
+    /// `true` while the askers of an open group have yet to be read.
+    pub(crate) lacks_askers: bool,
     /// `true` if the key log was read after the roster.
     pub(crate) is_confirmed: bool,
     /// The users about whom an alarm was raised.
@@ -51,8 +58,19 @@ impl RosterState {
 
     pub(crate) fn take_summary(&mut self, round: u32, group: &GroupSummary) {
         if round == self.round {
-            (self.has_policy, self.roster.has_open_history) =
-                (true, group.policy.allows(Policy::OPEN_HISTORY));
+            self.has_policy = true;
+            self.lacks_askers = group.policy.is_open() && group.invited > 0;
+            self.roster.has_open_history = group.policy.allows(Policy::OPEN_HISTORY);
+            self.roster.is_open = group.policy.is_open();
+            self.roster.is_admin = group.role >= Some(Role::Admin);
+        }
+    }
+
+    pub(crate) fn take_askers(&mut self, round: u32, page: RosterPage) {
+        if round == self.round {
+            self.lacks_askers = false;
+            let askers = page.items.into_iter().filter(|item| !iris_types::is_reserved(&item.user));
+            self.roster.askers.extend(askers.map(|item| (item.user, item.since)));
         }
     }
 }
@@ -73,10 +91,19 @@ pub(crate) enum GroupQuery {
     Policy {
         is_open: bool,
     },
+    /// The opening of the history for the present members, and with `opens` of the whole group. It is held back until they have
+    /// their boxes, so that they can read what the server then shows them, and until the marker stands.
+    Share {
+        opens: bool,
+    },
+    /// The opening of a group, on its way to the server.
+    Open,
+    /// The closing of an open group.
+    Close,
 }
 
 impl GroupQuery {
     pub(crate) const fn needs_re_key(&self) -> bool {
-        matches!(self, Self::Admit(_) | Self::Agree | Self::Held(_))
+        matches!(self, Self::Admit(_) | Self::Agree | Self::Held(_) | Self::Share { .. })
     }
 }

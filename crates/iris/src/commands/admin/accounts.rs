@@ -33,6 +33,9 @@ pub(crate) enum Accounts {
         /// Region in which the user is to be at home. Unless given, it follows from the user name
         #[arg(long)]
         region: Option<String>,
+        /// Keep the user out of open and default groups, except where a member adds them
+        #[arg(long)]
+        guest: bool,
         #[command(flatten)]
         link: NewLink,
     },
@@ -106,7 +109,7 @@ pub(crate) struct NewLink {
 
 pub(super) fn run(command: &Accounts) -> Result<()> {
     match command {
-        Accounts::Invite { name, role, region, link: new } => {
+        Accounts::Invite { name, role, region, guest, link: new } => {
             let name = name.as_ref().map(|name| name.as_str().to_owned());
             let role = role.map(|role| role.name().to_owned());
             let cell = region
@@ -114,10 +117,10 @@ pub(super) fn run(command: &Accounts) -> Result<()> {
                 .map(|region| homes::choose_cell(&new.server, region, &new.user))
                 .transpose()?;
             // The move comes second, so that a refused invitation moves nobody.
-            print_link(new, |link| AccountChange::Invite { name, role, link })?;
+            print_link(new, *guest, |link| AccountChange::Invite { name, role, link })?;
             cell.map_or(Ok(()), |cell| homes::begin_move(&new.server, &new.user, &cell))
         }
-        Accounts::Recover(new) => print_link(new, |link| AccountChange::Recover { link }),
+        Accounts::Recover(new) => print_link(new, false, |link| AccountChange::Recover { link }),
         Accounts::Rename { user, name, server } => {
             run_request(server, &request(user, AccountChange::Rename { name: name.as_str().to_owned() }))
         }
@@ -168,7 +171,7 @@ fn request(user: &UserId, change: AccountChange) -> AdminRequest {
 }
 
 /// Gives the account a new link. Prints it alone on standard output, so that a script can pass it on.
-fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> Result<()> {
+fn print_link(new: &NewLink, is_guest: bool, change: impl FnOnce([u8; 32]) -> AccountChange) -> Result<()> {
     let (NewLink { user, url, server }, secret) = (new, Secret::for_link()?);
     let url = match url {
         Some(url) if url.starts_with("https://") || url.starts_with("http://localhost") => url.clone(),
@@ -178,6 +181,12 @@ fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> 
     let change = change(secret.hash().0);
     let is_invitation = matches!(change, AccountChange::Invite { .. });
     let said = ask(&server.socket()?, &request(user, change))?;
+    // This comes before the key, with which a colleague asks to join the default groups.
+    if is_guest {
+        let change = AccountChange::SetColleague { is_colleague: false };
+        ask(&server.socket()?, &request(user, change))
+            .context("cannot make the user a guest, so no link is printed")?;
+    }
     let key = if is_invitation { add_key(server, user, &secret)? } else { String::new() };
     iris_stdio::print_error!("{said}");
     Ok(iris_stdio::print(format_args!("{}{key}\n", address_of_link(&url, user, &secret)))?)

@@ -88,6 +88,8 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::Manager
         | Revoked::Provider
         | Revoked::Hook { .. }
+        | Revoked::Colleague
+        | Revoked::OpenGroup(_)
         | Revoked::Message(_)
         | Revoked::File(_)
         | Revoked::Retention { .. }

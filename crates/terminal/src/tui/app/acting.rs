@@ -49,6 +49,7 @@ impl App {
             SlashCommand::Cancel if self.is_exporting => self.cancel_export(),
             SlashCommand::Cancel => self.cancel_transfer(),
             SlashCommand::Block { user: Some(user), on } => self.set_block(user, on),
+            SlashCommand::OpenGroups(title) => self.effects.push(Effect::OpenGroups(title)),
             SlashCommand::Blocked => self.list_blocked(),
             SlashCommand::Next => self.open_unread(),
             SlashCommand::Mentioned => self.list_mentions(),
@@ -84,6 +85,7 @@ impl App {
             (SlashCommand::Message(command), _) => self.act_on_message(command, selected),
             (SlashCommand::File { path, caption, as_file }, _) => self.send_file(path, caption, as_file),
             (SlashCommand::Export { path, .. }, _) => self.begin_export(Some(target), path),
+            (SlashCommand::Pins, _) => self.ask(Request::ReadPins(target), Purpose::Pins),
             (SlashCommand::Gallery, _) => self.list_files(target),
             (SlashCommand::Poll(text), _) => self.send_poll(&text),
             (SlashCommand::Timer(seconds), _) => _ = self.send_to_open(Draft::timer(seconds), None),
@@ -100,6 +102,9 @@ impl App {
                 self.ask(Request::ReadGroup { group: *group }, Purpose::Group(id));
                 let roster = iris_client::RosterQuery { group: *group, after: None, limit: None };
                 self.ask(Query::Roster(roster), Purpose::Roster(id));
+            }
+            (SlashCommand::Change(change @ GroupChange::SetOpen(true)), Target::Group(group)) => {
+                self.ask(Query::ChangeGroup { group: *group, change }, Purpose::Opening(*group));
             }
             (SlashCommand::Change(change), Target::Group(group)) => {
                 let done = done_words(&change);
@@ -137,14 +142,17 @@ impl App {
 fn done_words(change: &GroupChange) -> String {
     match change {
         GroupChange::Invite(_) => t!("invited"),
-        GroupChange::Add(_) => t!("added"),
+        GroupChange::Add(_) | GroupChange::LetIn { .. } => t!("added"),
         GroupChange::Remove(_) => t!("member-removed"),
         GroupChange::Accept => t!("joined"),
+        GroupChange::Join => t!("asked-to-join"),
         GroupChange::Leave => t!("left"),
         GroupChange::SetRole(_, Role::Owner) => t!("handed-over"),
         GroupChange::Rename(_)
         | GroupChange::Describe(_)
         | GroupChange::SetRole(..)
-        | GroupChange::SetPolicy(_) => t!("changed"),
+        | GroupChange::SetPolicy(_)
+        | GroupChange::SetOpen(_)
+        | GroupChange::ShareHistory => t!("changed"),
     }
 }

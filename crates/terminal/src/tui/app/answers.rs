@@ -53,14 +53,25 @@ impl App {
                     self.panel = Some(Panel::settings(settings));
                 }
             }
+            ClientEvent::Pins { with, items, .. } => {
+                self.effects.push(crate::tui::effect::Effect::Pins(with, items))
+            }
             ClientEvent::QuietHours { hours, at, .. } => self.take_quiet_hours(*hours, at, &purpose),
             ClientEvent::GroupCreated { group, .. } => self.open_target(Target::Group(group)),
             ClientEvent::GroupChanged { seq: None, .. } => self.show_notice(t!("unchanged")),
-            ClientEvent::GroupChanged { .. } | ClientEvent::Done { .. } => {
-                if let Purpose::Change(done) = purpose {
-                    self.show_notice(done);
+            ClientEvent::GroupChanged { .. } | ClientEvent::Done { .. } => match purpose {
+                Purpose::Change(done) => self.show_notice(done),
+                // Unlike the change, this text is signed, and clients from before open groups show it.
+                Purpose::Opening(group) => {
+                    let text = t!("opening-announcement");
+                    self.send_to(
+                        Target::Group(group),
+                        iris_client_core::Draft::message(&text, None, None),
+                        Some(&text),
+                    );
                 }
-            }
+                _ => {}
+            },
             _ => {}
         }
     }

@@ -125,6 +125,10 @@ impl App {
                 Some(emoji) => _ = self.send_to_open(Draft::reaction(message, emoji), None),
                 None => self.show_error(t!("no-such-vote")),
             },
+            MessageCommand::Pin(is_on) => {
+                self.send_to_open(Draft::pin(message, is_on), None);
+                self.show_notice(t!("message-pinned", on = is_on));
+            }
             MessageCommand::Edit if !is_own => self.show_error(t!("not-yours")),
             MessageCommand::Edit if content.poll.is_some() => {
                 self.show_error(describe_content_error(ContentError::PollNotEditable));

@@ -69,7 +69,9 @@ impl App {
     pub(super) fn writable_target(&mut self) -> Option<Target> {
         let why = match self.thread() {
             None => t!("choose-recipient"),
-            Some(thread) if thread.standing == MembershipStatus::Invited => t!("accept-first"),
+            Some(thread) if thread.standing == MembershipStatus::Invited && !thread.is_asking() => {
+                t!("accept-first")
+            }
             Some(thread) => return Some(thread.target.clone()),
         };
         self.show_error(why);

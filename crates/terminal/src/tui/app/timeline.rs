@@ -173,7 +173,7 @@ impl App {
     /// Shows the files of a conversation like the hits of a search.
     pub(super) fn list_files(&mut self, with: iris_client::Target) {
         self.effects.push(Effect::Gallery(with));
-        self.search = Some(Search { is_gallery: true, ..Search::default() });
+        self.search = Some(Search { listing: crate::tui::search::Listing::Files, ..Search::default() });
     }
 
     /// Records the number of the search that has begun. `None` means that the client has refused it.

@@ -76,6 +76,7 @@ fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
     let (text, is_live) = match (writer, thread.standing) {
         (Some(_), _) if !thread.is_group() => (t!("list-writing"), true),
         (Some(user), _) => (t!("users-writing", users = user, count = 1), true),
+        (None, MembershipStatus::Invited) if thread.is_asking() => (t!("list-asking"), false),
         (None, MembershipStatus::Invited) => (t!("list-invited"), true),
         (None, MembershipStatus::Gone) => (t!("not-in-group"), false),
         (None, MembershipStatus::Member) => (preview(app, thread), false),

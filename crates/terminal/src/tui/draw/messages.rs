@@ -183,8 +183,12 @@ pub(super) fn about(app: &App, thread: &Thread) -> (String, Color) {
     let writers: Vec<String> = thread.typing.iter().map(ToString::to_string).collect();
     match (&writers[..], thread.other()) {
         ([], None) => match (thread.standing, &thread.group) {
+            (MembershipStatus::Invited, _) if thread.is_asking() => (t!("asked-to-join"), Color::Green),
             (MembershipStatus::Invited, _) => (t!("about-invited"), Color::Green),
             (MembershipStatus::Gone, _) => (t!("not-in-group"), Color::DarkGray),
+            (MembershipStatus::Member, Some(group)) if group.policy.is_open() => {
+                (format!("{}, {}", t!("open-group"), t!("members", count = group.members)), Color::DarkGray)
+            }
             (MembershipStatus::Member, Some(group)) => {
                 (t!("members", count = group.members), Color::DarkGray)
             }

@@ -9,6 +9,7 @@ use ratatui::widgets::{Block, Clear, Paragraph};
 
 use crate::tui::app::App;
 use crate::tui::item::{name, summary};
+use crate::tui::search::Listing;
 use crate::tui::search::Search;
 use crate::tui::wrap::{cut, width};
 use crate::words::t;
@@ -34,7 +35,11 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App, search: &Search, area: Rect
         let line = hit_line(app, hit, search, columns);
         lines.push(if index == search.selected { line.reversed() } else { line });
     }
-    let title = if search.is_gallery { t!("gallery-title") } else { t!("search-title", text = search.text) };
+    let title = match search.listing {
+        Listing::Matches => t!("search-title", text = search.text),
+        Listing::Files => t!("gallery-title"),
+        Listing::Pins => t!("pins-title"),
+    };
     let block = Block::bordered()
         .title(format!(" {} ", cut(&title, columns)))
         .title_bottom(Line::from(format!(" ↑↓  {} ", t!("escape-closes"))).right_aligned());
@@ -50,7 +55,7 @@ fn hit_line(app: &App, hit: &Hit, search: &Search, columns: usize) -> Line<'stat
     let place = format!(" {:>8} {} ", app.calendar.short(hit.item.sent_at), cut(&title, columns / 4));
     let text = hit.item.message().map(summary).unwrap_or_default();
     let folds = app.threads.get(&hit.conversation).is_some_and(|thread| app.folds(thread, &hit.item.from));
-    let text = if folds && search.is_gallery {
+    let text = if folds && search.listing != Listing::Matches {
         t!("blocked-folded")
     } else {
         format!("{}: {}", name(&hit.item.from, &app.me), from_match(&text, &search.text))

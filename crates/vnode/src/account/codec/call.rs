@@ -89,7 +89,12 @@ variants!(AccountCall:
     130 UseToken { token, session_for },
     131 Hooks(call),
     132 ListGroupsEver { after },
-    133 ReadStanding
+    133 ReadStanding,
+    140 Colleague(call),
+    141 ReadOpenGroup { group },
+    142 JoinDefaultGroup { group, id },
+    143 Picture(call),
+    144 GroupPicture { group, call }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -122,7 +127,9 @@ variants!(AccountAnswer:
     92 SignOn(status),
     93 LeaverCheck { status, refresh_token },
     131 Hooks { title, hooks },
-    133 Standing(standing)
+    133 Standing(standing),
+    140 Colleague { is_colleague, is_decided, awaits_default_groups },
+    141 OpenGroup(group)
 );
 variants!(AccountRefusal:
     1 InvalidLink,

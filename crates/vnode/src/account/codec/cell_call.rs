@@ -40,5 +40,7 @@ variants!(CellCall:
     13 Index { manager, user },
     14 ReadIndex { shard, manager, after },
     22 ReadExternalId { id },
-    23 WriteExternalId { id, user }
+    23 WriteExternalId { id, user },
+    30 IndexOpenGroup { group },
+    31 ReadOpenGroups { after }
 );

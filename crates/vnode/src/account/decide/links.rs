@@ -1,7 +1,6 @@
 //! Decides calls that make or use the link of an invitation or a recovery.
 
 use iris_server_limits::INVITATION_LINK_MS;
-use iris_types::hook::NOTICE_AUTHOR;
 
 use super::{Decided, Deciding};
 use crate::account::{
@@ -21,8 +20,7 @@ impl Deciding<'_> {
         match self.state.account.as_deref() {
             Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
             Some(account) if account.can_sign_in() => return Err(AccountRefusal::Exists),
-            // Webhooks post under this name.
-            None if self.state.devices.is_none() && user.as_str() == NOTICE_AUTHOR => {
+            None if self.state.devices.is_none() && iris_types::is_reserved(user) => {
                 return Err(AccountRefusal::Exists);
             }
             // Otherwise `Ben` and `ben` could be two people. Users who have logged in with a token keep their names.

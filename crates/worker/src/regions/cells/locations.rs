@@ -103,6 +103,13 @@ fn question<'a>(cx: &Context, state: &'a CachedConversation, front: &'a QueuedCo
         ) if group.role(&front.caller.user).is_some() && !group.roster.contains_key(user) => {
             Question::Users(vec![user])
         }
+        (
+            _,
+            Members::Group(group),
+            ConversationCommand::Change(ChangeGroup { change: GroupChange::Join, .. }),
+        ) if group.info.policy.is_open() && !group.roster.contains_key(&front.caller.user) => {
+            Question::Users(vec![&front.caller.user])
+        }
         _ => Question::None,
     }
 }

@@ -8,6 +8,7 @@ use iris_types::{
     CellId, ChangeGroup, Durability, ErrorCode, GroupChange, Refusal, Target, Timestamp, VnodeId,
 };
 use iris_vnode::ChunkNumber;
+use iris_vnode::read_roster::RosterPart;
 use iris_vnode::send_message::{DedupLookup, check_id};
 
 use crate::admin::{AdminCommand, GroupCommand};
@@ -94,7 +95,9 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
         (ConversationCommand::Change(change), _) => Request::ChangeGroup(change),
         (ConversationCommand::ReadHistory(read), _) => Request::ReadHistory(read),
         (ConversationCommand::ReadGroup, Target::Group(group)) => Request::ReadGroup { group: *group },
-        (ConversationCommand::ReadRoster(read), _) => Request::ReadRoster(read),
+        (ConversationCommand::ReadRoster(read, RosterPart::All), _) => Request::ReadRoster(read),
+        (ConversationCommand::ReadRoster(read, RosterPart::Askers), _) => Request::ListAskers(read),
+        (ConversationCommand::ReadPins, _) => Request::ReadPins(target.clone()),
         (ConversationCommand::Block(block), _) => Request::BlockUser(block),
         (ConversationCommand::PutKeyEvent(put), _) => KeyRequest::PutKeyEvent(*put).into(),
         (ConversationCommand::PutKeyEventPart(put), _) => KeyRequest::PutKeyEventPart(*put).into(),
@@ -109,6 +112,9 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
             | ConversationCommand::ListHooks
             | ConversationCommand::Post(_)
             | ConversationCommand::RevokeHook(_)
+            | ConversationCommand::CloseAgain(_)
+            | ConversationCommand::ReadOpenGroup
+            | ConversationCommand::Picture(_)
             | ConversationCommand::OperateHooks(_)
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
@@ -141,6 +147,11 @@ fn relayed_again(
         (ConversationCommand::Change(ChangeGroup { id, group, change: GroupChange::Leave }), _) => {
             GroupCommand::Leave { group, id }
         }
+        (ConversationCommand::Change(ChangeGroup { id, group, change: GroupChange::Join }), _) => {
+            GroupCommand::JoinDefault { group, id }
+        }
+        (ConversationCommand::ReadOpenGroup, Target::Group(group)) => GroupCommand::ReadOpen { group },
+        (ConversationCommand::Picture(call), Target::Group(group)) => GroupCommand::Picture { group, call },
         (ConversationCommand::ReadOverview(after), Target::Group(group)) => {
             GroupCommand::Read { group, after }
         }

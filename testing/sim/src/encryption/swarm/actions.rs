@@ -18,6 +18,12 @@ impl World {
         if scenario.intruders.contains(&index) && device.is_ready() && self.random.bool() {
             return self.intrude(index);
         }
+        if scenario.has(Switch::OpenGroups) && self.random.u8(..3) == 0 {
+            return self.act_in_open_group(index);
+        }
+        if scenario.has(Switch::Pins) && self.random.u8(..8) == 0 {
+            return self.refer_to_message(index, Switch::Pins);
+        }
         let lacks_recovery_key = scenario.people[device.person].recovery_key.is_none();
         let lacks_group = scenario.messages.groups_asked == 0;
         let mut offers =
@@ -47,7 +53,7 @@ impl World {
         }
     }
 
-    /// Deletes a recent message, or with [`Switch::Content`] edits it, replies or reacts. Writes a text if there is none.
+    /// Deletes a recent message, with [`Switch::Pins`] pins it, or with [`Switch::Content`] edits it, replies or reacts. Writes a text if there is none.
     fn refer_to_message(&mut self, index: usize, switch: Switch) {
         let to = self.any_target(index);
         let Some((target, target_number)) = self.any_reference(index, &to) else {
@@ -61,6 +67,10 @@ impl World {
         let text = format!("{CANARY}{number}");
         let is_poll = self.encryption.is_poll(target_number);
         let draft = match self.random.u8(..4) {
+            pick if switch == Switch::Pins && (is_admin || matches!(to, Target::User(_))) => {
+                Draft::pin(target, pick > 0)
+            }
+            _ if switch == Switch::Pins => return,
             _ if switch == Switch::Deletions && (is_own || is_admin) => Draft::deletion(target),
             _ if switch == Switch::Deletions => return,
             0 => Draft::message(&text, Some(target), None),
@@ -74,6 +84,7 @@ impl World {
         if self.write_body(index, &to, body, Bytes::from(text)).is_some() {
             self.encryption.contents.targets.insert(number, target_number);
             self.encryption.contents.deletions.extend((switch == Switch::Deletions).then_some(number));
+            self.encryption.contents.pins.extend((switch == Switch::Pins).then_some(number));
             self.encryption.acted.insert(switch);
         }
     }
@@ -88,6 +99,12 @@ impl World {
     /// intruder knows all that the server knows, and its client refuses nothing.
     fn intrude(&mut self, index: usize) {
         let to = self.any_target(index);
+        if let Target::Group(group) = to
+            && self.encryption.has(Switch::OpenGroups)
+            && self.random.bool()
+        {
+            return self.ask_noted(index, Query::ChangeGroup { group, change: GroupChange::SetOpen(true) });
+        }
         if let Target::Group(group) = to
             && let Some(outsider) = self.any_outsider(group)
             && self.random.bool()

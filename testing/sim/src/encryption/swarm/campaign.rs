@@ -24,6 +24,10 @@ pub const BUGS: &[(Bug, Check, &[Switch])] = &[
     (Bug::HistoryNotBoxed, Check::I2, &[Switch::Agreements]),
     (Bug::TakeBackNotTried, Check::I4, &[Switch::Deletions, Switch::MemberChanges]),
     (Bug::UndeliveredForgotten, Check::I6, &[Switch::FreshStarts]),
+    (Bug::OpenedByNewIdentity, Check::O1, &[Switch::OpenGroups, Switch::TakeOvers]),
+    (Bug::StrangerJoins, Check::O2, &[Switch::OpenGroups]),
+    (Bug::PinOutlivesMessage, Check::O4, &[Switch::Pins, Switch::Deletions]),
+    (Bug::JoinerNotBoxed, Check::O3, &[Switch::OpenGroups]),
 ];
 
 /// The seeds to run, and the way to run them.

@@ -56,6 +56,7 @@ impl Scenario {
         let change = self.messages.at(group, seq).and_then(|message| Change::from_body(&message.body).ok());
         let switch = match change {
             Some(Change::Created(_)) => Switch::Groups,
+            Some(Change::Policy(policy)) if policy.is_open() => Switch::OpenGroups,
             Some(Change::Added(_) | Change::Joined | Change::Removed(_) | Change::Left(_)) => {
                 Switch::MemberChanges
             }
@@ -82,6 +83,7 @@ impl World {
             self.end_swarm(restore);
         }
         self.check_secrecy();
+        self.encryption.check_admissions();
         self.note_acted_switches();
     }
 
@@ -105,12 +107,14 @@ impl World {
             && self.read_histories()
             && self.open_chats()
             && self.read_timelines()
+            && self.read_pins()
             && self.ask_summaries();
         if rests {
             self.check_delivery();
             self.encryption.check_marks_and_lines();
             self.encryption.check_receipts();
             self.check_timelines();
+            self.encryption.check_askers();
             self.encryption.check_removed_bodies();
             self.check_silence();
         }

@@ -12,12 +12,16 @@ pub enum Switch {
     Content,
     /// Authors and the admins of groups delete messages.
     Deletions,
+    /// Users pin messages, and unpin them.
+    Pins,
     /// Users create groups.
     Groups,
     /// Users add, invite and remove members, and leave.
     MemberChanges,
     /// Most groups show their history to new members.
     OpenHistory,
+    /// Admins open and close groups, and share their history. Colleagues join by themselves.
+    OpenGroups,
     /// Some users sign in after others have written to them.
     LateSignIns,
     /// A user gets another device.
@@ -91,6 +95,7 @@ impl Switch {
     const fn needs(self) -> &'static [Self] {
         match self {
             Self::MemberChanges | Self::OpenHistory => &[Self::Groups],
+            Self::OpenGroups => &[Self::Groups, Self::MemberChanges],
             Self::DatedLosses => &[Self::LostDevices],
             Self::Agreements => &[Self::FreshStarts],
             Self::Thefts => &[Self::NoKeyBackup],
