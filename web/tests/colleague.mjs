@@ -213,7 +213,7 @@ export class Device {
     await this.page.locator('.pick', { hasText: name }).first().click();
   }
 
-  async createGroup(title, names) {
+  async createGroup(title, names, { isOpen = false } = {}) {
     await this.showList();
     await this.page.getByLabel('New chat').first().click();
     await this.page.locator('.pick', { hasText: 'New group' }).click();
@@ -222,6 +222,7 @@ export class Device {
       await this.page.getByLabel('Add people', { exact: true }).fill(name);
       await this.page.locator('.pick', { hasText: name }).first().click();
     }
+    if (isOpen) await this.page.getByRole('switch', { name: 'Open to all colleagues' }).click();
     await this.press('Create group');
     await this.page.locator('.bar h2', { hasText: title }).waitFor();
   }

@@ -19,13 +19,20 @@ export function addChat(members, title) {
   return chat;
 }
 
+/** Adds an open group, whose later members read everything, too. It begins with the text of its opener. */
+export function addOpenGroup(device, members, title) {
+  const chat = Object.assign(addChat(members, title), { isOpen: true });
+  expect(device, chat, 'I have opened this group. Every colleague can join it and read all its messages.');
+  return chat;
+}
+
 export function titleOf(chat, person) {
   return chat.title ?? chat.members.find((member) => member !== person).name;
 }
 
 /** Notes a message that all screens have to show, and returns the note. */
 export function expect(device, chat, text, ...parts) {
-  const expected = { text, parts, device, readers: [...chat.members] };
+  const expected = { text, parts, device, readers: chat.isOpen ? chat.members : [...chat.members] };
   chat.messages.push(expected);
   return expected;
 }

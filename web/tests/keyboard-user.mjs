@@ -62,8 +62,7 @@ export class KeyboardUser {
     expect(this.#device, direct, forwarded.text);
     await keyboard.press('Escape');
 
-    await keyboard.press('Tab');
-    await keyboard.press('Enter');
+    await pressAt(page, page.getByRole('button', { name: /^Record/ }));
     await page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor();
     await keyboard.press('Enter');
     await page.waitForSelector('.message:not(.is-waiting) .voice-note');

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, mock, test } from 'node:test';
 import { launch } from './browser.mjs';
 import { Device, LAPTOP, PHONE } from './colleague.mjs';
-import { CANARY, addChat, expect, faultsOf, inspect, inspectAll, titleOf, written } from './expectations.mjs';
+import { CANARY, addChat, addOpenGroup, expect, faultsOf, inspect, inspectAll, titleOf, written } from './expectations.mjs';
 import { choose, giveFile, longPress, menuEntry, message, swipe, type } from './hands.mjs';
 import { KeyboardUser } from './keyboard-user.mjs';
 import { Leaks } from './leaks.mjs';
@@ -50,6 +50,8 @@ provider.users.set(ivy.subject, { preferred_username: 'ivy', name: 'Ivy' });
 
 const everybody = addChat([alice, bob, carol, dave, erin, frank, grace, ivy], EVERYBODY);
 const welcome = addChat([alice, bob]);
+let news;
+let running;
 let project;
 let payroll;
 
@@ -110,6 +112,13 @@ async function reportAndBlock(device, reported) {
   await device.press('Settings');
   await device.press('Unblock Grace');
   await page.getByLabel('Blocked people').waitFor({ state: 'detached' });
+}
+
+/** Waits until the open page has let a person into an open group, which takes no click. Then writes there. */
+async function greet(device, chat, person) {
+  await device.openChat(chat.title);
+  await device.page.locator('.change', { hasText: `${person.name} joined` }).waitFor();
+  await write(device, chat, `Good to have you, ${person.name}.`);
 }
 
 /** Opens a person's first device only to write. */
@@ -182,13 +191,20 @@ function day(name, work) {
   });
 }
 
-day('Monday: the owner invites seven people, writes to them before anybody has signed in, and closes her laptop', async () => {
+day('Monday: the owner makes a default group, invites seven people, writes to them before anybody has signed in, and closes her laptop', async () => {
   const invited = everybody.members.slice(1);
   const names = invited.map(({ name }) => name);
   const links = new Map();
   await arrive(alice, await organisation.link('invite', '--user', 'alice', '--name', 'Alice', '--role', 'owner'), LAPTOP, async (device) => {
     const { page } = device;
-    await device.press('Invite people', 'link');
+    await device.press('Create it');
+    await page.getByLabel('Name of the group').fill('News');
+    await device.press('Create group');
+    await page.getByText('Open group · 1 member').waitFor();
+    accept(device, /^With a group for everybody/);
+    news = addOpenGroup(device, [...everybody.members], 'News');
+    await write(device, news, 'The coffee is free.');
+    await page.goto(`${organisation.origin}/console.html#invite`);
     await page.fill('[name=names]', names.join('\n'));
     await device.press('Check the list');
     await device.press('Make the links');
@@ -203,11 +219,14 @@ day('Monday: the owner invites seven people, writes to them before anybody has s
     await device.beginChat('Bob');
     await write(device, welcome, 'Your desk is by the window.');
     await device.picture('to somebody who is invited');
+    await device.openChat('News');
+    await page.getByText(`Open group · ${news.members.length} members`).waitFor();
+    await write(device, news, 'And so is the tea.');
   });
   const faults = [];
   for (const person of invited) {
     await arrive(person, links.get(person), [carol, dave, grace].includes(person) ? PHONE : LAPTOP, async (device) => {
-      faults.push(...(await inspect(device, everybody)).map((fault) => `first screen: ${fault}`));
+      for (const chat of [news, everybody]) faults.push(...(await inspect(device, chat)).map((fault) => `first screen: ${fault}`));
       await write(device, everybody, `${person.name} is here.`);
     });
   }
@@ -304,7 +323,23 @@ day('Wednesday: Erin pastes and drops files, Bob reports and blocks Grace, Carol
   });
 });
 
-day('Thursday: Dave loses his only phone, and Bob starts, searches and writes while the server is down', async () => {
+day('Thursday: Ivy joins an open group by herself, Dave loses his only phone, and Bob starts, searches and writes while the server is down', async () => {
+  await erin.devices[0].use(async (device) => {
+    await device.createGroup('Running', [], { isOpen: true });
+    await device.page.getByText('I have opened this group').first().waitFor();
+    running = addOpenGroup(device, [erin], 'Running');
+    await write(device, running, 'Tuesdays at six.');
+  });
+  await ivy.devices[0].use(async (device) => {
+    await device.showList();
+    await device.press('Browse groups');
+    await device.press('Join “Running”');
+    await device.page.getByText('You are let in as soon as a member is online').waitFor();
+    await device.picture('waiting to be let in');
+    accept(device, /^You are let in as soon as a member is online/);
+  });
+  running.members.push(ivy);
+  await erin.devices[0].use((device) => greet(device, running, ivy));
   const [lost] = dave.devices;
   const last = await dropIn(dave, everybody, 'I am on the train.');
   await dropDevice(lost);
@@ -372,6 +407,7 @@ day('Friday: Erin clears her browser, Ivy loses her laptop, and Frank forgets hi
     await say(device, everybody, 'I have a new password.');
   }, await organisation.link('recover', '--user', 'frank'));
   for (const chat of [everybody, payroll]) chat.resets.push({ of: frank, readers: [...chat.members] });
+  news.resets.push({ of: frank, readers: news.members });
   await dropIn(erin, payroll, 'Write it down this time.');
 });
 
@@ -389,11 +425,13 @@ day('Saturday: Heidi joins, Grace leaves, and Alice and Frank add phones, whose 
     await device.page.locator('.member', { hasText: 'Heidi' }).waitFor();
     everybody.members.push(heidi);
     await write(device, everybody, 'Welcome, Heidi!');
+    news.members.push(heidi);
+    await greet(device, news, heidi);
   });
   await dropIn(bob, everybody, 'Hello from the window desk.');
   const faults = [];
   await arrive(heidi, link, PHONE, async (device) => {
-    faults.push(...(await inspect(device, everybody)).map((fault) => `first screen: ${fault}`));
+    for (const chat of [news, everybody]) faults.push(...(await inspect(device, chat)).map((fault) => `first screen: ${fault}`));
     await write(device, everybody, 'Glad to be here.');
   });
   for (const person of [alice, frank]) {
