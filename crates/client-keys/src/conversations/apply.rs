@@ -250,7 +250,6 @@ impl Conversation {
         }
         let key = w.users.own().ok_or(Halt::Waits(WaitReason::NotApproved))?.key.member().key;
         let ranges = match (index.welcome(&key), index.commit()) {
-            (Some(_), _) if self.is_used_welcome(w, event) => return Ok(None),
             (Some(welcome), _) => [welcome, index.tree()],
             // MLS cannot process a Commit of the own leaf. It is from a copy of this device, or from before its restore.
             (None, Some(commit)) if self.group.is_some() && signed.header.signer().key != key => {
@@ -286,21 +285,18 @@ impl Conversation {
         };
         require(author == *signed.header.signer() && epoch.as_ref().is_none_or(is_sound))?;
         if let Some(prekeys) = prekeys {
+            // After a restore, the signed prekey opens a used Welcome again. That would bring back the sender keys of messages
+            // that were shown, which only a key backup is meant to keep.
+            let is_used = epoch.as_ref().is_some_and(|epoch| self.known_roots.was_own(&epoch.root));
+            if is_used && !w.users.config().key_backup {
+                return Ok(None);
+            }
             w.users.set_prekey_secrets(prekeys, &mut w.cx);
             // The leaf has the keys of a prekey, which may have been stolen at any time since the Welcome was made.
             let record = self.change();
             (record.re_keyed_at, record.sent_since_re_key) = (w.cx.time.min(event.at), 0);
         }
         Ok(epoch)
-    }
-
-    /// Returns `true` if a restore has brought back a Welcome that this device has used. The signed prekey would open it again,
-    /// and so bring back the sender keys of messages that were shown. A key backup has those anyway.
-    fn is_used_welcome(&self, w: &Work<'_>, event: &KeyEvent) -> bool {
-        !w.users.config().key_backup
-            && self.record.must_re_key
-            && event.at <= self.record.re_keyed_at
-            && self.trusted.as_ref().is_some_and(|trusted| event.number <= trusted.last)
     }
 
     /// Makes the admissions of a valid key event the current ones.

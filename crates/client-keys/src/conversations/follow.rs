@@ -227,7 +227,6 @@ impl Conversation {
 
     /// Begins again after the server has lost key events. The device keeps only what it knows of the admissions.
     fn begin_again(&mut self, w: &mut Work<'_>) {
-        let entered_at = self.epochs.values().map(|epoch| epoch.began_at).max().unwrap_or_default();
         self.drop_secrets(w);
         self.check.has_lost = true;
         self.forget_box_search(w);
@@ -254,7 +253,6 @@ impl Conversation {
             unplaced: old.seen,
             // An old Welcome can bring the device back into a key epoch that a thief of its state knows.
             must_re_key: true,
-            re_keyed_at: entered_at,
             admitting: old.admitting,
             signed: old.signed,
             removed: old.removed,

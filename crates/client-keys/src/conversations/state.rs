@@ -141,7 +141,7 @@ pub(super) struct Record {
     pub(super) witnessed: KeyEventNumber,
     /// The greatest key event that a message of the inbox has named and that the device lacks, with its `seq` and author.
     pub(super) ahead: Option<((KeyEventNumber, Seq), UserId)>,
-    /// Time of this device's last change of its own keys in the MLS group. After a restore, the beginning of its last key epoch.
+    /// Time of this device's last change of its own keys in the MLS group.
     pub(super) re_keyed_at: Timestamp,
     /// Number of its messages since.
     pub(super) sent_since_re_key: u32,
