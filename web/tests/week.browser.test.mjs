@@ -407,7 +407,6 @@ day('Friday: Erin clears her browser, Ivy loses her laptop, and Frank forgets hi
     await say(device, everybody, 'I have a new password.');
   }, await organisation.link('recover', '--user', 'frank'));
   for (const chat of [everybody, payroll]) chat.resets.push({ of: frank, readers: [...chat.members] });
-  news.resets.push({ of: frank, readers: news.members });
   await dropIn(erin, payroll, 'Write it down this time.');
 });
 
@@ -427,6 +426,8 @@ day('Saturday: Heidi joins, Grace leaves, and Alice and Frank add phones, whose 
     await write(device, everybody, 'Welcome, Heidi!');
     news.members.push(heidi);
     await greet(device, news, heidi);
+    // This is the first key event there since Frank's reset.
+    news.resets.push({ of: frank, readers: news.members });
   });
   await dropIn(bob, everybody, 'Hello from the window desk.');
   const faults = [];
@@ -491,8 +492,15 @@ test('the count notices trouble: Heidi loses her only phone and her password, an
     await button.click();
     await device.page.waitForSelector('text=You have given Heidi the earlier messages');
     await write(device, everybody, 'There you are, Heidi.');
+    // An open group needs no agreement.
+    await say(device, news, 'The cake is free, too.');
+    news.resets.push({ of: heidi, readers: news.members });
   });
-  for (const device of [phone, bob.devices[0]]) assert.deepEqual(await device.use(() => inspect(device, everybody)), []);
+  for (const device of [phone, bob.devices[0]]) {
+    for (const chat of [everybody, news]) assert.deepEqual(await device.use(() => inspect(device, chat)), []);
+  }
+  // Her list begins as she has left it.
+  accept(phone, /^Alice: Waiting for this message/);
   assert.deepEqual([...takeTrouble(), ...world.errors], []);
 });
 

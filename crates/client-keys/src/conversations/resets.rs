@@ -44,13 +44,18 @@ impl Conversation {
     /// Records the identities that `next` replaces behind the message `seq`, and the former ones that it still names.
     pub(super) fn carry_identities(&mut self, w: &Work<'_>, seq: Seq, next: &Admissions) {
         for (user, admission) in &next.users {
-            let before = self.admissions.as_ref().and_then(|before| before.users.get(user));
+            let before = self.admissions.as_ref().and_then(|before| before.users.get(user)).copied();
             let replaced = before.filter(|it| it.has_other_identity(admission.list)).and_then(|it| it.list);
             let is_former = |mark: &ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
             for mark in replaced.into_iter().chain(admission.list.filter(is_former)) {
                 self.end_noticed(user, mark.identity);
             }
-            if let Some(mark) = replaced {
+            // Nobody has written since the member's first sign-in, so no key event has named the identity that has ended.
+            let is_unnamed = before.is_some_and(|it| it.since.is_some() && it.list.is_none());
+            let unnamed = w.users.former_lists(user).first().map(ListMark::of).filter(|first| {
+                is_unnamed && admission.list.is_some_and(|mark| mark.identity != first.identity)
+            });
+            if let Some(mark) = replaced.or(unnamed) {
                 self.identity_ended(user, mark.identity, seq);
             }
         }
