@@ -44,6 +44,29 @@ async function drawGarden() {
   return [...new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer())];
 }
 
+/** Returns a drawn face with these colours, as PNG. Runs in the page. */
+async function drawFace([ground, hair, skin, shirt, hairLength]) {
+  const canvas = new OffscreenCanvas(256, 256);
+  const context = canvas.getContext('2d');
+  const discs = [[ground, 128, 128, 200, 200], [hair, 128, 96 + hairLength, 66, 60 + hairLength], [shirt, 128, 268, 100, 84], [skin, 128, 122, 52, 58], [hair, 116, 70, 52, 24], ['#2b2433', 108, 122, 5, 6], ['#2b2433', 148, 122, 5, 6], ['#a8524f', 128, 152, 14, 5]];
+  for (const [colour, ...place] of discs) {
+    context.fillStyle = colour;
+    context.beginPath();
+    context.ellipse(...place, 0, 0, 2 * Math.PI);
+    context.fill();
+  }
+  return [...new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer())];
+}
+
+/** Chooses a picture in the panel that is open: the settings, or the details of a group. */
+async function addPicture(page, bytes) {
+  await page.getByRole('button', { name: 'Add a picture' }).click();
+  await page.setInputFiles('dialog [type=file]', { name: 'picture.png', mimeType: 'image/png', buffer: Buffer.from(bytes) });
+  await page.getByAltText('The new picture').waitFor();
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.waitForSelector('dialog', { state: 'detached' });
+}
+
 async function picture(page, name) {
   await page.bringToFront();
   await page.mouse.move(5, 5);
@@ -53,6 +76,17 @@ async function picture(page, name) {
 
 const alice = await open('alice', { colorScheme: 'light' });
 const [bob, carol, maria, tom] = [await open('bob'), await open('carol'), await open('maria'), await open('tom.keller')];
+
+for (const [page, look] of [
+  [bob, ['#bfe3dc', '#4a3226', '#e9b893', '#2f6f8f', 0]],
+  [carol, ['#f7dcb4', '#1f1a22', '#9c6644', '#c8553d', 12]],
+  [maria, ['#d9d3f7', '#b5562f', '#f3cdb0', '#3f7d58', 36]],
+]) {
+  await page.bringToFront();
+  await page.getByLabel('Settings', { exact: true }).click();
+  await addPicture(page, await page.evaluate(drawFace, look));
+  await page.getByLabel('Close', { exact: true }).click();
+}
 
 await openChat(maria, 'alice');
 await say(maria, 'The invoice is paid, thank you!');
@@ -89,8 +123,11 @@ for (const name of ['bob', 'carol', 'maria']) {
   await alice.fill('[aria-label="Add people"]', name);
   await alice.press('[aria-label="Add people"]', 'Enter');
 }
+await alice.getByRole('switch', { name: 'Open to all colleagues' }).click();
 await alice.click('text=Create group');
-await alice.waitForSelector('.bar h2:has-text("Summer party")');
+await waitForText(alice, 'I have opened this group');
+await alice.click('[aria-label="Info"]');
+await addPicture(alice, await alice.evaluate(drawGarden));
 await alice.setInputFiles('.composer input[type=file]', { name: 'garden.png', mimeType: 'image/png', buffer: Buffer.from(await alice.evaluate(drawGarden)) });
 await alice.getByLabel('Caption').fill('**Saturday at six**, in the garden. Who brings what?');
 await alice.keyboard.press('Enter');
@@ -105,6 +142,7 @@ for (const [page, text] of [
   await say(page, text);
   await waitForText(alice, text);
 }
+await choose(alice, 'Who brings what?', 'Pin for everybody');
 await choose(alice, 'Drinks are on me', 'Reply');
 await say(alice, 'Perfect. I will see to chairs and lights.');
 for (const page of [bob, carol, maria]) {
@@ -112,9 +150,9 @@ for (const page of [bob, carol, maria]) {
   await waitForText(page, 'chairs and lights');
 }
 await alice.bringToFront();
-await waitForTicks(alice, 'read', 2);
-await alice.click('[aria-label="Info"]');
-await alice.waitForSelector('.member-role');
+await waitForTicks(alice, 'read', 3);
+await alice.waitForSelector('.pin-line');
+await alice.waitForSelector('.toast', { state: 'detached' });
 await alice.emulateMedia({ colorScheme: 'dark' });
 await picture(alice, 'group-dark');
 
