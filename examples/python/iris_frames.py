@@ -13,6 +13,7 @@ ENTRIES = "GroupDelivery", "Receipt", "GroupReceipt", "ConversationState", "Sett
 KINDS |= dict(enumerate(ENTRIES, 16))  # with their length, so that unknown ones can be skipped
 KINDS |= {23: "QueuedSent", 24: "QueuedRefused"}
 CHANGES = "invite", "add", "remove", "accept", "leave", "rename", "describe", "role", "policy"
+CHANGES += "open", "close", "share_history", "join", "let_in"
 FINGERPRINT = b"\1"  # the tag of the field, in Sync and in Ready
 DURABILITY, DURABILITIES = b"\1", {1: "best_effort", 2: "guaranteed"}  # of sends, and in Sent
 LATER = range(0xB0, 0xC0)  # entries of later versions: they begin with their offset
@@ -179,7 +180,9 @@ READ: dict[str, Callable[[Source], Any]] = {
 def change_payload(change: dict[str, Any]) -> bytes:
     """One of CHANGES and what it needs, as in {"invite": "bob"}."""
     ((kind, value),) = change.items()
-    needs = {"describe": "text", "policy": "1", "role": "Role"}.get(kind, "name")
+    if kind == "open":  # with true or false
+        kind, value = "open" if value else "close", None
+    needs = {"describe": "text", "policy": "1", "role": "Role", "let_in": "LetIn"}.get(kind, "name")
     return bytes([CHANGES.index(kind) + 1]) + (b"" if value is None else WRITE[needs](value))
 
 
@@ -211,6 +214,7 @@ WRITE: dict[str, Callable[[Any], bytes]] = {
     "target": target_payload,
     "change": change_payload,
     "Role": lambda value: bytes([value["role"]]) + WRITE["name"](value["user"]),
+    "LetIn": lambda value: WRITE["8"](value["asked"]) + WRITE["name"](value["user"]),
     "body": lambda body: bytes([body.kind]) + WRITE["2"](len(body.data)) + body.data,
     **{f"{kind}*": items_payload(kind) for kind in ("SendMessage", "Watched", "name")},
 }
