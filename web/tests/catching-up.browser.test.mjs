@@ -149,7 +149,7 @@ for (const [screen, place, options] of SCREENS) {
     await waitForTicks(page, 'sent', 1);
     await look(page, `notes-${screen}`);
     const note = (await other.conversations()).find((chat) => chat.with === user);
-    assert.deepEqual([note.unread, note.last.text], [0, undefined]);
+    assert.deepEqual([note.unread, note.last.text], [0, null]);
     browser.assertNoErrors();
   });
 }
