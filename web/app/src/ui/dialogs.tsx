@@ -167,6 +167,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
   return (
     <Dialog title={t('dialogs-new-group-text')} close={close}>
       <form
+        class="new-group"
         onSubmit={(event) => {
           event.preventDefault();
           if (name.trim() !== '' && !isBusy) void create();
