@@ -89,7 +89,7 @@ await ben.click('.chat-row:has-text("Summer party")');
 await waitForText(ben, 'Saturday at six');
 await anna.click('[aria-label="Info"]');
 await anna.waitForSelector('.member-role');
-await pictureOfPanel(anna, 1040, 'group-details');
+await pictureOfPanel(anna, 1320, 'group-details');
 await anna.click('.panel [aria-label="Close"]');
 
 await openChat(anna, 'Ben Weber');
@@ -101,7 +101,7 @@ await say(ben, 'Of course');
 await waitForText(anna, 'Of course');
 await anna.click('[aria-label="Info"]');
 await anna.waitForSelector('text=Block Ben Weber');
-await pictureOfPanel(anna, 580, 'blocking');
+await pictureOfPanel(anna, 820, 'blocking');
 await anna.click('.lock');
 await anna.waitForSelector('.safety-number');
 await pictureOfPanel(anna, 760, 'safety-number');

@@ -1,4 +1,5 @@
 // `cargo xtask screenshots`: pictures of the web client for the README and the guide, of the real server with people who chat.
+// They are meant to have the font Inter: `apt install fonts-inter`.
 import { mkdirSync } from 'node:fs';
 import { launch, link } from './browser.mjs';
 import { choose } from './hands.mjs';
@@ -77,6 +78,7 @@ async function picture(page, name) {
 const alice = await open('alice', { colorScheme: 'light' });
 const [bob, carol, maria, tom] = [await open('bob'), await open('carol'), await open('maria'), await open('tom.keller')];
 
+for (const [user, name] of [['maria', 'Maria Santos'], ['tom.keller', 'Tom Keller']]) await server.admin('invite', '--user', user, '--name', name);
 for (const [page, look] of [
   [bob, ['#bfe3dc', '#4a3226', '#e9b893', '#2f6f8f', 0]],
   [carol, ['#f7dcb4', '#1f1a22', '#9c6644', '#c8553d', 12]],
@@ -140,7 +142,7 @@ for (const [page, text] of [
   await waitForText(page, 'Who brings what?');
   await choose(page, 'Who brings what?', '❤️');
   await say(page, text);
-  await waitForText(alice, text);
+  await waitForText(alice, text.split(' @')[0]);
 }
 await choose(alice, 'Who brings what?', 'Pin for everybody');
 await choose(alice, 'Drinks are on me', 'Reply');
