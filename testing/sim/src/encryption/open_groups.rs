@@ -11,6 +11,7 @@ use super::floors::Floors;
 use super::holdings::{Holdings, Kind};
 use super::messages::Committed;
 use super::secrecy::Lists;
+use super::swarm::Switch;
 use super::thief::Thief;
 use super::traffic::SentKeyEvent;
 use super::{Check, Joining, Scenario};
@@ -27,10 +28,7 @@ impl World {
         let is_colleague = self.encryption.joining.colleagues.contains(&user);
         // The call can fail, so it is repeated now and then.
         if !is_stranger && (!is_colleague || self.random.u8(..8) == 0) {
-            self.encryption.joining.colleagues.insert(user.clone());
-            let call = Box::new(AccountCall::Colleague(ColleagueCall::Set { is_colleague: true }));
-            let command = AdminCommand::Account { user: user.clone(), call };
-            self.tell_as_operator(&user, Input::Admin { id: CALL, command });
+            self.make_colleague(&user);
         }
         let Some(group) = self.random.choice(Vec::from_iter(self.encryption.messages.groups())) else {
             return self.act_in_group(index);
@@ -50,6 +48,46 @@ impl World {
             _ => return self.write_text(index, &Target::Group(group)),
         };
         self.ask_noted(actor, Query::ChangeGroup { group, change });
+    }
+
+    /// Lets each intruder try to open the groups of its user, and an accomplice ask to join them. The traffic seldom lasts that long.
+    pub(super) fn open_by_intruders(&mut self) -> bool {
+        let live = self.encryption.live_devices();
+        let mut attempts = Vec::new();
+        for index in live.iter().filter(|index| self.encryption.intruders.contains(index)) {
+            let messages = &self.encryption.messages;
+            for group in
+                messages.groups().filter(|group| messages.is_member(*group, &self.devices[*index].user))
+            {
+                let outsider =
+                    live.iter().find(|other| !messages.is_member(group, &self.devices[**other].user));
+                attempts.extend(outsider.map(|accomplice| (group, *index, *accomplice)));
+            }
+        }
+        if !self.encryption.has(Switch::OpenGroups) || attempts.is_empty() {
+            return true;
+        }
+        for (group, intruder, accomplice) in &attempts {
+            self.make_colleague(&self.devices[*accomplice].user.clone());
+            self.ask_noted(
+                *intruder,
+                Query::ChangeGroup { group: *group, change: GroupChange::SetOpen(true) },
+            );
+        }
+        if !self.settle() {
+            return false;
+        }
+        for (group, _, accomplice) in attempts {
+            self.ask_noted(accomplice, Query::ChangeGroup { group, change: GroupChange::Join });
+        }
+        self.settle()
+    }
+
+    fn make_colleague(&mut self, user: &UserId) {
+        self.encryption.joining.colleagues.insert(user.clone());
+        let call = Box::new(AccountCall::Colleague(ColleagueCall::Set { is_colleague: true }));
+        let command = AdminCommand::Account { user: user.clone(), call };
+        self.tell_as_operator(user, Input::Admin { id: CALL, command });
     }
 }
 

@@ -102,6 +102,7 @@ impl World {
             self.encryption.check_readers(&lost.messages, &lost.acknowledged);
         }
         let rests = self.re_key_after_thefts()
+            && self.open_by_intruders()
             && self.write_everywhere()
             && self.agree_at_last()
             && self.read_histories()
