@@ -342,7 +342,7 @@ test('a group whose suspended owner a restore has brought back gets another', LI
   await own.command('restore', `${own.directory}/backups`);
   await own.start();
 
-  await open(page, 'groups', 'Groups without an owner');
+  await open(page, 'groups', 'Groups');
   await page.waitForSelector('text=3 members. Its owner, bob, cannot sign in.');
   await assertAccessible(page, 'groups');
   await enter(page, button('Choose an owner'));
