@@ -158,6 +158,7 @@ impl Conversation {
             }
             is_read.then_some(()).ok_or(Halt::Server)?;
             self.answer_state(w, &roster);
+            self.note_askers(w, &roster);
             // The lines about changed keys say who lacks the earlier messages.
             self.reading.replay.is_wanted |=
                 roster.users.keys().any(|user| !w.users.former_lists(user).is_empty());
@@ -264,7 +265,11 @@ impl Conversation {
             }
             Some(GroupQuery::Share { opens: true }) => self.end_wish_to_open(),
             // The server may hide the closing from the roster.
-            Some(GroupQuery::Close) if is_done => self.change_opening().wish = Some(false),
+            Some(GroupQuery::Close) if is_done => {
+                // An opening that is held back reaches the server later, and needs its marker.
+                let opens = self.queries.values().any(|query| *query == GroupQuery::Share { opens: true });
+                self.change_opening().wish = Some(opens);
+            }
             _ => return,
         }
         self.read_again();

@@ -68,7 +68,7 @@ impl Conversation {
         let Some(current) = &self.admissions else { return false }; // The first admissions have only the founders.
         let is_wanted = match self.opening.wish {
             // A marker that does not count is first dropped, so that the new one has the rights of its signer.
-            Some(true) if !has_marker(current) => true,
+            Some(true) if !has_marker(current) => !self.has_own_floor(w),
             // So is one that has outlived a closing, because only a new one ends the wish of the device that has closed the group.
             Some(true) if !roster.is_open => false,
             Some(false) => false,
@@ -77,15 +77,17 @@ impl Conversation {
         if is_wanted && (roster.is_open || self.is_opening(w, roster)) && next.history_from.is_some() {
             next.users.entry(everybody()).or_default();
         }
-        if has_marker(current) && !has_marker(next) {
-            // An asker whom the server has kept out of the roster must not stay admitted to a closed group.
+        let admitted = next.users.len();
+        if self.opening.wish == Some(false) {
+            // An asker whom the server has kept out of the roster must not stay admitted to a closed group. Only the closing
+            // device drops them, because its roster is fresh, while another one may lack an invitation.
             next.users.retain(|user, terms| {
                 terms.since.is_some()
                     || roster.users.contains_key(user)
                     || self.record.admitting.contains_key(user)
             });
         }
-        has_marker(next) != has_marker(current)
+        has_marker(next) != has_marker(current) || next.users.len() < admitted
     }
 
     /// Drops a marker that has a floor. The device is about to forget the floors, and the server could hide that one afterwards.

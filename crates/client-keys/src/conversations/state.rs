@@ -448,12 +448,12 @@ impl Conversation {
             (self.planning.is_regular, self.planning.ready) = (true, None);
         }
         let mut write = self.has_to_write(w).then(|| entered.clone().and_then(|()| self.prepare_to_write(w)));
-        if self.opening.unstored.turn == AdmissionTurn::NotPlanned && !self.opening.askers.is_empty() {
-            turn = self.await_turn(w); // The roster has just shown them.
-        }
         // A message that the outbox is about to bring must not be reported as waiting.
         write.take_if(|_| self.is_put_off() && !self.is_asked_to_write());
         let mut helped = self.answer_state_queries(w);
+        if self.opening.unstored.turn == AdmissionTurn::NotPlanned && !self.opening.askers.is_empty() {
+            turn = self.await_turn(w); // The roster has just shown them.
+        }
         let replayed = if self.reading.replay.is_wanted { self.complete_floors(w) } else { Ok(()) };
         if self.own_event.is_none() && !self.is_refused && !self.is_following() {
             // Root keys are shared by the new admissions, so the re-key comes first.
