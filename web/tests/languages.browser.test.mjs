@@ -120,7 +120,7 @@ test('in a pseudo-language, no text of the sign-in or the console is untranslate
   await page.fill('[name=password]', PASSWORD);
   await press(page, 'Use this password');
   await page.waitForSelector('.sidebar');
-  for (const [place, heading] of [['overview', 'Overview'], ['invite', 'Invite people'], ['groups', 'Groups without an owner'], ['limits', 'Limits']]) {
+  for (const [place, heading] of [['overview', 'Overview'], ['invite', 'Invite people'], ['groups', 'Groups'], ['limits', 'Limits']]) {
     await page.goto(new URL(`/console.html#${place}`, page.url()).href);
     await page.waitForSelector(`main:not(:has(.spinner)) h1:has-text("${pseudo(heading)}")`);
     found.push(...(await findings(page, place)));

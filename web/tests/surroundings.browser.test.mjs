@@ -20,7 +20,7 @@ test('messages are shown although notifications fail', LIMIT, async () => {
   });
   const alice = await browser.open(own, server, 'alice1');
   await alice.click('[aria-label="Settings"]');
-  await alice.locator('.setting', { hasText: 'Notifications' }).click();
+  await alice.locator('.setting', { hasText: /^Notifications/ }).click();
   const bob = await browser.open(other, server, 'bob1');
   await openChat(bob, 'alice1');
   for (const text of ['1', '2', '3', '4', '5']) await say(bob, text);
