@@ -24,10 +24,9 @@ impl World {
     /// Lets a user try to open, close or join a group. The server refuses much of it.
     pub(super) fn act_in_open_group(&mut self, index: usize) {
         let user = self.devices[index].user.clone();
-        let is_stranger = self.encryption.devices[index].person + 1 == self.encryption.people.len();
         let is_colleague = self.encryption.joining.colleagues.contains(&user);
         // The call can fail, so it is repeated now and then.
-        if !is_stranger && (!is_colleague || self.random.u8(..8) == 0) {
+        if !self.is_stranger(index) && (!is_colleague || self.random.u8(..8) == 0) {
             self.make_colleague(&user);
         }
         let Some(group) = self.random.choice(Vec::from_iter(self.encryption.messages.groups())) else {
@@ -59,8 +58,9 @@ impl World {
             for group in
                 messages.groups().filter(|group| messages.is_member(*group, &self.devices[*index].user))
             {
-                let outsider =
-                    live.iter().find(|other| !messages.is_member(group, &self.devices[**other].user));
+                let outsider = live.iter().find(|other| {
+                    !self.is_stranger(**other) && !messages.is_member(group, &self.devices[**other].user)
+                });
                 attempts.extend(outsider.map(|accomplice| (group, *index, *accomplice)));
             }
         }
@@ -81,6 +81,11 @@ impl World {
             self.ask_noted(accomplice, Query::ChangeGroup { group, change: GroupChange::Join });
         }
         self.settle()
+    }
+
+    /// Returns `true` for a device of the user who never becomes a colleague. O2 does not note when others became one.
+    fn is_stranger(&self, index: usize) -> bool {
+        self.encryption.devices[index].person + 1 == self.encryption.people.len()
     }
 
     fn make_colleague(&mut self, user: &UserId) {
@@ -159,11 +164,7 @@ impl Scenario {
             let user = user_name(self.devices[index].person);
             self.messages.is_member(group, &user) && last.users.contains_key(&user)
         });
-        // Another device can drop a new marker before the server calls the group open. Then only its signer brings it back.
-        let is_signed = |opening: &Committed| {
-            last.users.contains_key(&everybody()) || self.messages.is_member(group, &opening.author)
-        };
-        has_helper && self.opening(group).is_some_and(is_signed)
+        has_helper && self.opening(group).is_some()
     }
 
     /// Returns the change by which the server calls the group open now.
