@@ -350,3 +350,23 @@ fn marker_stands_before_the_server_calls_the_group_open() {
     join(&mut world, CAROL, group);
     assert!(world.server.is_member(group, &user("carol")));
 }
+
+#[test]
+fn closing_outlasts_a_crash_in_a_later_opening() {
+    let (mut world, group, _) = open_group();
+    world.turn_off(BOB);
+    world.server.key_log(group).is_contended = true;
+    for is_open in [false, true] {
+        let change = GroupChange::SetOpen(is_open);
+        world.devices[ALICE].core.ask(Query::ChangeGroup { group, change }).unwrap();
+    }
+    world.drain();
+    assert!(!world.server.groups[&group].policy.is_open(), "the opening is held back");
+    world.turn_off(ALICE);
+    world.server.key_log(group).is_contended = false;
+    world.server.set_policy(group, Policy::ADMINS_ADD.with_openness(true));
+    world.restart(ALICE);
+    world.calm();
+    join(&mut world, CAROL, group);
+    assert!(!world.server.is_member(group, &user("carol")));
+}

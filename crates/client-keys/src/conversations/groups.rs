@@ -229,7 +229,8 @@ impl Conversation {
             GroupQuery::Policy { is_open: true } | GroupQuery::Open => {
                 self.change().opens_history = Some(true)
             }
-            GroupQuery::Share { opens: true } => self.change_opening().wish = Some(true),
+            // A confirmed closing is signed first.
+            GroupQuery::Share { opens: true } => _ = self.change_opening().wish.get_or_insert(true),
             _ => {}
         }
         if query.needs_re_key() || query == GroupQuery::State {
@@ -265,11 +266,7 @@ impl Conversation {
             }
             Some(GroupQuery::Share { opens: true }) => self.end_wish_to_open(),
             // The server may hide the closing from the roster.
-            Some(GroupQuery::Close) if is_done => {
-                // An opening that is held back reaches the server later, and needs its marker.
-                let opens = self.queries.values().any(|query| *query == GroupQuery::Share { opens: true });
-                self.change_opening().wish = Some(opens);
-            }
+            Some(GroupQuery::Close) if is_done => self.change_opening().wish = Some(false),
             _ => return,
         }
         self.read_again();

@@ -58,9 +58,15 @@ impl Conversation {
             .any(|query| matches!(query, GroupQuery::Share { opens: true } | GroupQuery::Open))
     }
 
-    /// Halts until the floors show if this user may open the group.
+    /// Halts until the floors show if this user may open the group. The opening follows an own closing once that is signed.
     pub(super) fn prepare_opening(&mut self, w: &mut Work<'_>, roster: &Roster) -> Step {
-        if roster.is_admin && self.has_query_to_open() { self.complete_floors(w) } else { Ok(()) }
+        if !roster.is_admin || !self.has_query_to_open() {
+            return Ok(());
+        }
+        if self.opening.wish == Some(false) && !self.admissions.as_ref().is_some_and(has_marker) {
+            self.change_opening().wish = Some(true);
+        }
+        self.complete_floors(w)
     }
 
     /// Puts the marker into the next admissions if the group is to be open. Returns `true` if that differs from the current ones.
