@@ -2,10 +2,10 @@
 
 use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage, Query};
 use iris_protocol::Versions;
-use iris_types::limits::KEY_WAIT_MS_MAX;
+use iris_types::limits::{BOXED_RE_KEY_MS, KEY_WAIT_MS_MAX};
 use iris_types::{ErrorCode, GroupChange, Policy, Refusal, Role, Target};
 
-use super::account::{at_each_store, copy_of};
+use super::account::{add, at_each_store, copy_of};
 use super::chat::*;
 use super::random::seeds;
 use crate::world::server::Server;
@@ -431,4 +431,52 @@ fn lost_key_event_raises_no_alarm_before_the_first_sync_has_shown_the_restore() 
     world.calm();
     assert!(has_noticed_restore(&world, BOB));
     assert_quiet(&world);
+}
+
+#[test]
+fn new_identity_gets_the_root_key_of_its_first_key_epoch_whose_number_a_lost_one_had() {
+    let mut world = alice_and_bob(true);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    say(&mut world, ALICE, &to("bob"), "kept");
+    world.calm();
+    let backup = world.server.clone();
+    for _ in 0..5 {
+        world.pass_ms(BOXED_RE_KEY_MS + 1);
+        world.calm();
+        say(&mut world, ALICE, &to("bob"), "lost");
+        world.calm();
+    }
+    let lost = world.server.key_log(direct()).events.len();
+    world.restore_server(backup);
+    world.calm();
+
+    // Bob's new identity is interrupted before it has a key for boxes.
+    world.turn_off(BOB);
+    let new = add(&mut world, "bob", "new");
+    world.code(new);
+    let entries = |world: &World| world.server.keys[&user("bob")].entries.len();
+    let before = entries(&world);
+    world.devices[new].core.ask(EncryptionQuery::ResetIdentity).unwrap();
+    while entries(&world) == before {
+        assert!(world.step());
+    }
+    world.turn_off(new);
+    world.restart(ALICE);
+    world.pass_ms(BOXED_RE_KEY_MS + 1);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "before Alice has seen the new identity");
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "for the new identity");
+    world.calm();
+    assert!(world.server.key_log(direct()).events.len() <= lost);
+    world.turn_off(ALICE);
+
+    world.restart(new);
+    world.calm();
+    history(&mut world, new, &to("alice"));
+    world.calm();
+    world.turn_off(laptop);
+    let mut read = history(&mut world, new, &to("alice"));
+    read.retain(|line| !line.starts_with('('));
+    assert_eq!(read, ["for the new identity"]);
 }

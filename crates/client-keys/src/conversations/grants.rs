@@ -29,14 +29,14 @@ impl Conversation {
     }
 
     /// Returns those of `roots` that were granted to `asker`. The current admissions grant all of them. So if the key log
-    /// does not, it is false. Only a floor withholds a root key without an alarm.
+    /// does not, it is false. Only a floor or a restore withholds a root key without an alarm.
     pub(super) fn granted_roots(
         &mut self,
         w: &mut Work<'_>,
         asker: (UserId, ListMark),
         roots: BTreeMap<KeyEventNumber, RootKey>,
     ) -> Step<Vec<RootKey>> {
-        let grants = self.check_grants(w, Some(asker), roots.clone())?;
+        let grants = self.check_grants(w, Some(asker.clone()), roots.clone())?;
         // The device's own root keys can be from key events that a restore has lost.
         let is_refused =
             |root: &&RootKey| !grants.signed.contains(&root.key_event()) && !self.known_roots.was_own(root);
@@ -46,7 +46,13 @@ impl Conversation {
             self.drop_unproven_users(w, &check, refused.key_event());
             return Ok(Vec::new());
         }
-        Ok(roots.into_values().filter(|root| grants.granted.contains(&root.key_event())).collect())
+        // After a restore, later grants may be false. But whoever belonged to a key epoch could have its root key anyway.
+        let (user, list) = asker;
+        let is_granted = |epoch: &KeyEventNumber| {
+            grants.at_once.contains(epoch)
+                || grants.granted.contains(epoch) && self.trust_allows(&user, list, *epoch)
+        };
+        Ok(roots.into_values().filter(|root| is_granted(&root.key_event())).collect())
     }
 
     /// Returns the key epochs of those `roots` from which valid key events lead to the current admissions. Returns none if they
@@ -139,6 +145,7 @@ impl Conversation {
             walk.admissions = Some(next);
         }
         check.grant();
+        check.grants.at_once.extend(check.grants.granted.get(&event.number));
         Ok(())
     }
 

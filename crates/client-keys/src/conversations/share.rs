@@ -163,7 +163,9 @@ impl Conversation {
             let (device, asker) = (request.device.clone(), request.device.user.clone());
             let mut roots = self.roots_for(w, request)?;
             if let Some(list) = w.users.lists().get(&asker).filter(|_| asker != *w.me).map(ListMark::of) {
-                let unproven = roots.extract_if(.., |root| !self.has_followed(root));
+                let unproven = roots.extract_if(.., |root| {
+                    !self.has_followed(root) || !self.trust_allows(&asker, list, root.key_event())
+                });
                 let unproven = unproven.map(|root| (root.key_event(), root)).collect_tree();
                 roots.extend(self.granted_roots(w, (asker.clone(), list), unproven)?);
                 roots.retain(|_| !self.record.departed.contains(&asker));
@@ -207,21 +209,30 @@ impl Conversation {
         roots.retain(|epoch, root| {
             is_admitted
                 && !request.shared.contains(epoch)
-                && list.is_some_and(|list| {
-                    user == w.me || self.known_roots.has(root) && self.entitles(list, *epoch)
-                })
+                && list.is_some_and(|list| user == w.me || self.may_share(list, root))
         });
         Ok(roots.into_values().collect())
     }
 
-    /// Returns `true` if the user of `list` may get the root key of a key epoch.
+    /// Returns `true` if a root key may go to another user, provided that it passes [`Self::granted_roots`].
+    fn may_share(&self, list: &DeviceList, root: &RootKey) -> bool {
+        let is_known = if self.trust_allows(list.user(), ListMark::of(list), root.key_event()) {
+            self.known_roots.has(root)
+        } else {
+            self.known_roots.is_in_key_log(root)
+        };
+        is_known && self.entitles(list, root.key_event())
+    }
+
+    /// Returns `false` if the admissions from before a restore withhold a key epoch from a user with the identity `list`.
+    pub(super) fn trust_allows(&self, user: &UserId, list: ListMark, epoch: KeyEventNumber) -> bool {
+        self.trusted.as_ref().is_none_or(|trusted| trusted.first_epoch(user, Some(list)) <= epoch)
+    }
+
+    /// Returns `true` if the current admissions grant a key epoch to the user of `list`.
     fn entitles(&self, list: &DeviceList, epoch: KeyEventNumber) -> bool {
         let user = list.user();
         let is_current = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
-        let is_trusted = self
-            .trusted
-            .as_ref()
-            .is_none_or(|trusted| trusted.first_epoch(user, Some(ListMark::of(list))) <= epoch);
         let is_granted =
             |admission: &Admission| admission.entitles(list, epoch) && self.floors.of.epoch(user) <= epoch;
         // Each member of an open group reads all of it.
@@ -230,7 +241,6 @@ impl Conversation {
         };
         is_current.is_some_and(|admission| is_granted(admission) || is_open(admission))
             && !is_planted(Bug::RootKeysNotShared)
-            && is_trusted
             && !self.record.departed.contains(user)
     }
 

@@ -151,6 +151,8 @@ pub(crate) struct Grants {
     pub(crate) signed: BTreeSet<KeyEventNumber>,
     /// Those of them that no floor withholds.
     pub(crate) granted: BTreeSet<KeyEventNumber>,
+    /// Those of them whose own admissions grant them.
+    pub(crate) at_once: BTreeSet<KeyEventNumber>,
 }
 
 impl GrantCheck {
