@@ -13,7 +13,7 @@ ENTRIES = "GroupDelivery", "Receipt", "GroupReceipt", "ConversationState", "Sett
 KINDS |= dict(enumerate(ENTRIES, 16))  # with their length, so that unknown ones can be skipped
 KINDS |= {23: "QueuedSent", 24: "QueuedRefused"}
 CHANGES = "invite", "add", "remove", "accept", "leave", "rename", "describe", "role", "policy"
-CHANGES += "open", "close", "share_history", "join", "let_in"
+CHANGES += "open", "close", "share_history", "join", "let_in", "open_after"
 FINGERPRINT = b"\1"  # the tag of the field, in Sync and in Ready
 DURABILITY, DURABILITIES = b"\1", {1: "best_effort", 2: "guaranteed"}  # of sends, and in Sent
 LATER = range(0xB0, 0xC0)  # entries of later versions: they begin with their offset
@@ -182,7 +182,8 @@ def change_payload(change: dict[str, Any]) -> bytes:
     ((kind, value),) = change.items()
     if kind == "open":  # with true or false
         kind, value = "open" if value else "close", None
-    needs = {"describe": "text", "policy": "1", "role": "Role", "let_in": "LetIn"}.get(kind, "name")
+    fields = {"describe": "text", "policy": "1", "role": "Role", "let_in": "LetIn", "open_after": "8"}
+    needs = fields.get(kind, "name")
     return bytes([CHANGES.index(kind) + 1]) + (b"" if value is None else WRITE[needs](value))
 
 

@@ -11,8 +11,8 @@ use iris_client_base::{RetryDelay, defect};
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::{Access, Request};
 use iris_types::{
-    ConversationId, ConversationSummary, ErrorCode, GroupChange, MessageId, Monotonic, ReceiptPage, Refusal,
-    RosterItem, Seq, Target, UserId,
+    ConversationId, ConversationSummary, ErrorCode, GroupChange, KeyEventNumber, MessageId, Monotonic,
+    ReceiptPage, Refusal, RosterItem, Seq, Target, UserId,
 };
 
 use self::block::Blocking;
@@ -190,7 +190,7 @@ impl PendingQueries {
         self.queries.values().filter_map(time).min()
     }
 
-    /// Keeps a new query from the server until [`Self::part_handled`].
+    /// Keeps a query from the server until [`Self::part_handled`].
     pub(crate) fn hold(&mut self, number: QueryNumber) {
         self.queries.entry(number).and_modify(|query| query.state = State::Held);
     }
@@ -258,6 +258,25 @@ impl PendingQueries {
         {
             query.state = State::Due;
         }
+    }
+
+    /// Lets the opening of a group leave, on the condition that the key log still ends with `last`.
+    pub(crate) fn release_opening(&mut self, number: QueryNumber, last: KeyEventNumber) {
+        if let Some(query) = self.queries.get_mut(&number)
+            && let QueryKind::IdempotentChange { change: IdempotentChange::Change(_, change), .. } =
+                &mut query.kind
+        {
+            *change = GroupChange::OpenAfter(last);
+        }
+        self.part_handled(number);
+    }
+
+    /// Counts a refusal of a query, and returns the number of its refusals.
+    pub(crate) fn count_refusal(&mut self, number: QueryNumber) -> u32 {
+        self.queries.get_mut(&number).map_or(0, |query| {
+            query.refusals = query.refusals.saturating_add(1);
+            query.refusals
+        })
     }
 
     /// Returns `true` if a query only reads, and is not to be repeated after a further refusal.

@@ -13,7 +13,7 @@ use crate::wire::{DecodeError, Reader, message_id, put_long, put_name, put_u64, 
 /// 4   16 id: a UUID version 7
 /// 20  16 group
 /// 36  1  change: 1 invite, 2 add, 3 remove, 4 accept, 5 leave, 6 rename, 7 describe, 8 role, 9 policy,
-///        10 open, 11 close, 12 share the history, 13 join, 14 let in
+///        10 open, 11 close, 12 share the history, 13 join, 14 let in, 15 open after
 /// 37     invite, add, remove: length of the name (1), user
 ///        accept, leave, 10 to 13: nothing
 ///        rename: length of the title (1), title
@@ -21,6 +21,7 @@ use crate::wire::{DecodeError, Reader, message_id, put_long, put_name, put_u64, 
 ///        role: 1 member, 2 admin, 3 owner (1), length of the name (1), user
 ///        policy: bits (1)
 ///        let in: seq of the request to join (8), length of the name (1), user
+///        open after: number of the last key event (8)
 ///        tagged fields
 /// ```
 impl Payload for ChangeGroup {
@@ -71,6 +72,7 @@ impl<'a> RawChange<'a> {
             12 => Self::Plain(GroupChange::ShareHistory),
             13 => Self::Plain(GroupChange::Join),
             14 => Self::LetIn(reader.seq()?, reader.name()?),
+            15 => Self::Plain(GroupChange::OpenAfter(reader.key_event()?)),
             _ => return Ok(None),
         }))
     }
@@ -127,6 +129,10 @@ fn put_change(out: &mut Vec<u8>, change: &GroupChange) {
             out.push(14);
             put_u64(out, asked.0);
             put_name(out, user.as_bytes());
+        }
+        GroupChange::OpenAfter(last) => {
+            out.push(15);
+            put_u64(out, last.0);
         }
     }
 }

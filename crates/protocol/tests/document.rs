@@ -160,6 +160,7 @@ fn documented_policies_and_changes_are_those_of_the_code() {
         ("share history", GroupChange::ShareHistory),
         ("join", GroupChange::Join),
         ("let in", GroupChange::LetIn { user: bob, asked: iris_types::Seq(1) }),
+        ("open after", GroupChange::OpenAfter(iris_types::KeyEventNumber(1))),
     ];
     let known = asked.map(|(name, change)| {
         let change = ChangeGroup { id: message_id(1), group: ConversationId([7; 16]), change };

@@ -3,7 +3,8 @@
 use bytes::{BufMut, Bytes};
 
 use crate::{
-    Body, BodyKind, ConversationId, GroupDescription, GroupTitle, MessageId, Seq, Timestamp, UserId,
+    Body, BodyKind, ConversationId, GroupDescription, GroupTitle, KeyEventNumber, MessageId, Seq, Timestamp,
+    UserId,
 };
 
 /// Role of a member in a group. A group with members has exactly one owner.
@@ -160,6 +161,9 @@ pub enum GroupChange {
     SetPolicy(Policy),
     /// Opens the group and its whole history to all colleagues, or closes it.
     SetOpen(bool),
+    /// Opens the group only if its key log ends with this key event, in which the marker stands. A client that encrypts sends
+    /// this for `SetOpen(true)`, because other devices drop the marker of a group that is still closed.
+    OpenAfter(KeyEventNumber),
     /// Opens the history, also to the present members.
     ShareHistory,
     /// Asks to join an open group. The user then counts as invited until a member's device adds them.
@@ -176,7 +180,16 @@ impl GroupChange {
     /// Returns `true` if servers know this change only from [`crate::Format::OPEN_GROUPS`] on.
     #[must_use]
     pub const fn is_of_open_groups(&self) -> bool {
-        matches!(self, Self::SetOpen(_) | Self::ShareHistory | Self::Join | Self::LetIn { .. })
+        matches!(
+            self,
+            Self::SetOpen(_) | Self::OpenAfter(_) | Self::ShareHistory | Self::Join | Self::LetIn { .. }
+        )
+    }
+
+    /// Returns `true` if this change opens the group to all colleagues.
+    #[must_use]
+    pub const fn opens(&self) -> bool {
+        matches!(self, Self::SetOpen(true) | Self::OpenAfter(_))
     }
 }
 

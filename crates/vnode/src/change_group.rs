@@ -60,7 +60,12 @@ pub fn decide(
     lookups: DedupLookup,
     times: (Timestamp, ChunkNumber),
 ) -> Decision {
-    let plan = |group: &Group| plan(group, user, &request.change, members_max);
+    let last = conversation.key_log_end().last;
+    let is_overtaken = matches!(request.change, GroupChange::OpenAfter(named) if named != last);
+    let plan = |group: &Group| match plan(group, user, &request.change, members_max)? {
+        Some(_) if is_overtaken => Err(ErrorCode::KeysChanged),
+        plan => Ok(plan),
+    };
     decide_planned(conversation, user, request, plan, lookups, times)
 }
 
@@ -187,6 +192,7 @@ fn is_made_by(change: &Change, user: &UserId, request: &GroupChange) -> bool {
         (Change::Joined, GroupChange::Join) => true,
         (Change::Policy(policy), GroupChange::SetPolicy(wanted)) => policy.bits() == wanted.bits(),
         (Change::Policy(policy), GroupChange::SetOpen(is_open)) => policy.is_open() == *is_open,
+        (Change::Policy(policy), GroupChange::OpenAfter(_)) => policy.is_open(),
         (Change::Policy(policy), GroupChange::ShareHistory) => policy.allows(Policy::OPEN_HISTORY),
         (change, request) => Some(change) == requested(request).as_ref(),
     }
@@ -206,6 +212,7 @@ fn requested(change: &GroupChange) -> Option<Change> {
         GroupChange::Leave
         | GroupChange::SetPolicy(_)
         | GroupChange::SetOpen(_)
+        | GroupChange::OpenAfter(_)
         | GroupChange::ShareHistory
         | GroupChange::Join => return None,
     })
@@ -258,6 +265,7 @@ fn plan(
         }
         GroupChange::SetPolicy(policy) => return open_group::set_policy(group, role, *policy),
         GroupChange::SetOpen(is_open) => return open_group::set_open(group, role, *is_open),
+        GroupChange::OpenAfter(_) => return open_group::set_open(group, role, true),
         GroupChange::ShareHistory => return open_group::share_history(group, role),
     };
     Ok(requested(change).zip(memberships).map(|(change, memberships)| Plan { change, memberships }))

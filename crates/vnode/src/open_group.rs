@@ -93,7 +93,7 @@ pub fn needed_colleague<'a>(
 /// Returns `true` if `change` by `author` opens the group, so that the index needs its row first.
 #[must_use]
 pub fn needs_index(group: &Group, author: &UserId, change: &GroupChange) -> bool {
-    *change == GroupChange::SetOpen(true) && group.role(author) >= Some(Role::Admin)
+    change.opens() && group.role(author) >= Some(Role::Admin)
 }
 
 /// Decides a request to join that the server makes for a colleague. It does nothing for a user who has ever been in the group,
@@ -219,10 +219,10 @@ pub(crate) fn apply(
     request: &GroupChange,
     now: Timestamp,
 ) -> Vec<Event> {
-    match request {
-        GroupChange::SetOpen(true) => group.info.opened_at = now.max(group.info.opened_at.plus_millis(1)),
-        GroupChange::ShareHistory => {}
-        _ => return Vec::new(),
+    if request.opens() {
+        group.info.opened_at = now.max(group.info.opened_at.plus_millis(1));
+    } else if *request != GroupChange::ShareHistory {
+        return Vec::new();
     }
     let mut events = Vec::new();
     for (user, member) in &mut group.roster {

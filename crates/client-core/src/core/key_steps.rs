@@ -147,6 +147,7 @@ impl ClientCore {
         for query in keys.end_waiting_queries(target, readiness, &mut turn) {
             match query {
                 WaitingQuery::Released(number) => self.queries.part_handled(number),
+                WaitingQuery::Opens(number, last) => self.queries.release_opening(number, last),
                 WaitingQuery::Ended(number) => self.queries.cancel(number),
             }
         }

@@ -1,6 +1,7 @@
 //! Processes the server's refusals of requests: it repeats, looks up or fails what was refused.
 
 use iris_client_base::{RetryDelay, new_message_id};
+use iris_types::limits::OPENING_REFUSALS_MAX;
 use iris_types::request::{RequestId, Sent};
 use iris_types::{ErrorCode, Refusal, Timestamp};
 
@@ -111,7 +112,15 @@ impl ClientCore {
     }
 
     fn refused_query(&mut self, query: QueryNumber, refusal: Refusal, now: Now) {
-        let gives_up = self.queries.is_last_attempt(query) && !self.is_fetch(query);
+        // The same opening would be refused again, so it first needs a new look at the key log.
+        let is_overtaken = refusal.code == ErrorCode::KeysChanged && self.queries.change_of(query).is_some();
+        if is_overtaken
+            && self.queries.count_refusal(query) < OPENING_REFUSALS_MAX
+            && self.encryption.as_mut().is_some_and(|it| it.keys.opening_overtaken(query))
+        {
+            return self.queries.hold(query);
+        }
+        let gives_up = is_overtaken || self.queries.is_last_attempt(query) && !self.is_fetch(query);
         if refusal.code.is_retryable() && !gives_up {
             let retry = self.retry(refusal, now);
             return self.queries.refused_for_now(query, refusal.code, retry);

@@ -1,10 +1,10 @@
 //! Open groups, which colleagues join by themselves, and a history that is opened to present members.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, NewMessage, Query};
+use iris_client_core::{ClientEvent, EncryptionQuery, NewMessage, Query, QueryNumber};
 use iris_types::limits::{ASKERS_PER_RE_KEY_MAX, BOX_EARLIER_ROOT_KEYS_MAX, ENTRY_WAIT_MS};
-use iris_types::{Change, ConversationId, GroupChange, Policy, Target};
+use iris_types::{Change, ConversationId, EVERYBODY, ErrorCode, GroupChange, Policy, Target};
 
-use super::account::add;
+use super::account::{add, create_recovery_key};
 use super::chat::{
     CREATED, REKEYED, REQUESTED, approved, assert_quiet, change, create_group, history, say, start_over,
     world_of,
@@ -193,6 +193,23 @@ fn one_who_has_joined_passes_the_history_on_from_a_new_device() {
 }
 
 #[test]
+fn new_device_lets_in_one_who_asked_before_it_came() {
+    let (mut world, group, target) = open_group();
+    let recovery_key = create_recovery_key(&mut world, ALICE, None);
+    [ALICE, BOB].into_iter().for_each(|at| world.turn_off(at));
+    join(&mut world, CAROL, group);
+    // The request has expired from the inbox.
+    world.server.trimmed_to.insert(user("alice"), world.server.last(&user("alice")).0);
+    let laptop = add(&mut world, "alice", "laptop");
+    world.carry_out(laptop, EncryptionQuery::Recover { key: recovery_key });
+    world.calm();
+    assert!(world.server.is_member(group, &user("carol")));
+    world.turn_off(laptop);
+    assert_eq!(history(&mut world, CAROL, &target), ["one", "two"]);
+    assert_rests(&mut world);
+}
+
+#[test]
 fn server_cannot_open_a_group() {
     let (mut world, group, target) = closed_group();
     let open = Policy::ADMINS_ADD.with_openness(true);
@@ -349,6 +366,55 @@ fn marker_stands_before_the_server_calls_the_group_open() {
     world.turn_off(ALICE);
     join(&mut world, CAROL, group);
     assert!(world.server.is_member(group, &user("carol")));
+}
+
+/// Lets Alice open a group, until her device has signed the marker. The server has yet to get the opening.
+fn sign_marker(world: &mut World, group: ConversationId) -> QueryNumber {
+    let opening = Query::ChangeGroup { group, change: GroupChange::SetOpen(true) };
+    let query = world.devices[ALICE].core.ask(opening).unwrap();
+    while !has_marker(world, group) {
+        assert!(world.step());
+    }
+    assert!(!world.server.groups[&group].policy.is_open());
+    query
+}
+
+fn has_marker(world: &mut World, group: ConversationId) -> bool {
+    admitted(world, group).iter().any(|name| name == EVERYBODY)
+}
+
+#[test]
+fn marker_that_another_device_has_dropped_is_signed_again_before_the_group_opens() {
+    let (mut world, group, target) = closed_group();
+    sign_marker(&mut world, group);
+    world.devices[ALICE].holds_requests = true;
+    world.drain();
+    say(&mut world, BOB, &target, "three");
+    assert!(!has_marker(&mut world, group));
+    world.devices[ALICE].holds_requests = false;
+    while !world.server.groups[&group].policy.is_open() {
+        assert!(world.step());
+    }
+    world.turn_off(ALICE);
+    join(&mut world, CAROL, group);
+    assert!(world.server.is_member(group, &user("carol")));
+}
+
+#[test]
+fn opening_that_is_always_overtaken_fails_and_leaves_the_group_closed() {
+    let (mut world, group, target) = closed_group();
+    let query = sign_marker(&mut world, group);
+    world.server.key_log(group).is_contended = true;
+    let answer = world.await_answer(ALICE, query);
+    assert!(
+        matches!(answer, ClientEvent::QueryFailed { refusal, .. } if refusal.code == ErrorCode::KeysChanged),
+        "{answer:?}"
+    );
+    world.server.key_log(group).is_contended = false;
+    say(&mut world, ALICE, &target, "three");
+    assert!(!world.server.groups[&group].policy.is_open());
+    assert!(!has_marker(&mut world, group));
+    assert_rests(&mut world);
 }
 
 #[test]

@@ -123,6 +123,7 @@ impl Server {
         if role_of(user).is_none() && !(change == GroupChange::Join && before.is_open()) {
             return self.refused(ErrorCode::NotMember);
         }
+        let last = self.key_logs.get(&group).filter(|log| !log.is_contended).map(|log| log.last());
         let shares_history = change == GroupChange::ShareHistory;
         let (told, also) = match change {
             GroupChange::Invite(who) if role_of(&who).is_some() => return Answer::Done,
@@ -181,6 +182,10 @@ impl Server {
                 vec![],
             ),
             GroupChange::SetOpen(is_open) => (Change::Policy(before.with_openness(is_open)), vec![]),
+            GroupChange::OpenAfter(named) if Some(named) != last && !before.is_open() => {
+                return self.refused(ErrorCode::KeysChanged);
+            }
+            GroupChange::OpenAfter(_) => (Change::Policy(before.with_openness(true)), vec![]),
             GroupChange::ShareHistory => (Change::Policy(before.with(Policy::OPEN_HISTORY)), vec![]),
         };
         let answer = self.commit_change(user, group, id, &told, &also, pushes);

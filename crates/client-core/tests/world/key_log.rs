@@ -39,7 +39,7 @@ impl KeyLog {
         self.events.iter().map(|(event, _)| event.kind).collect()
     }
 
-    fn last(&self) -> KeyEventNumber {
+    pub(crate) fn last(&self) -> KeyEventNumber {
         KeyEventNumber(self.events.len() as u64)
     }
 }

@@ -88,6 +88,8 @@ pub(crate) struct Device {
     pub(crate) reports_events: bool,
     /// `true` if the database does not confirm changes.
     pub(crate) holds_stores: bool,
+    /// `true` while the device's requests do not reach the server.
+    pub(crate) holds_requests: bool,
     /// Error of the device's wall clock in milliseconds.
     pub(crate) skew_ms: i64,
     pub(crate) dies: Option<Death>,
@@ -190,6 +192,7 @@ impl World {
             invitation: None,
             reports_events: true,
             holds_stores: false,
+            holds_requests: false,
             trusts_complete_drafts: false,
             skew_ms: 0,
             dies: None,
@@ -305,7 +308,7 @@ impl World {
             any |= self.turn(at);
             any |= self.store(at);
             any |= self.connect(at);
-            any |= self.upward(at);
+            any |= !self.devices[at].holds_requests && self.upward(at);
             any |= self.downward(at);
         }
         any

@@ -10,7 +10,7 @@ use iris_e2ee::{Admissions, CollectTree};
 use iris_types::keys::KeyEvent;
 use iris_types::limits::{PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
-use iris_types::{ConversationId, ErrorCode, GroupChange, Policy, Seq, Target, UserId};
+use iris_types::{ConversationId, ErrorCode, GroupChange, KeyEventNumber, Policy, Seq, Target, UserId};
 
 use super::halt::{Halt, Step};
 use super::state::roster::{GroupQuery, Roster};
@@ -259,7 +259,7 @@ impl Conversation {
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),
-            // Another device may have dropped the marker while the server still called the group closed.
+            // A group that cannot be encrypted yet gets its marker later.
             Some(GroupQuery::Open) => {
                 self.change().opens_history = is_done.then_some(true);
                 self.change_opening().wish = is_done.then_some(true);
@@ -270,6 +270,14 @@ impl Conversation {
             _ => return,
         }
         self.read_again();
+    }
+
+    /// Returns how a query goes on that has waited for a key event, or `None` if it has ended.
+    fn released(&self, number: QueryNumber) -> Option<WaitingQuery> {
+        Some(match self.queries.get(&number)? {
+            GroupQuery::Open => WaitingQuery::Opens(number, self.last()),
+            _ => WaitingQuery::Released(number),
+        })
     }
 
     pub(super) fn read_again(&mut self) {
@@ -284,6 +292,8 @@ impl Conversation {
 pub enum WaitingQuery {
     /// Its change is signed, and its request may leave.
     Released(QueryNumber),
+    /// It opens a group whose marker stands after this key event. Its request may leave, and has to name that key event.
+    Opens(QueryNumber, KeyEventNumber),
     /// It has got its last event, and its request must not leave.
     Ended(QueryNumber),
 }
@@ -311,7 +321,7 @@ impl Keys {
                 GroupQuery::Policy { is_open: policy.allows(Policy::OPEN_HISTORY) }
             }
             GroupChange::ShareHistory => GroupQuery::Share { opens: false },
-            GroupChange::SetOpen(true) => GroupQuery::Share { opens: true },
+            GroupChange::SetOpen(true) | GroupChange::OpenAfter(_) => GroupQuery::Share { opens: true },
             GroupChange::SetOpen(false) => GroupQuery::Close,
             _ => return false,
         };
@@ -324,6 +334,21 @@ impl Keys {
         keys.changes.insert(number, group);
         keys.due.insert(group);
         is_held
+    }
+
+    /// Begins an opening again that the server has refused because another key event came first, which may have dropped the
+    /// marker. Returns `true` if the query is such an opening. Its request then has to wait as at first.
+    pub fn opening_overtaken(&mut self, number: QueryNumber) -> bool {
+        let keys = &mut self.conversations;
+        let Some(&group) = keys.changes.get(&number) else { return false }; // The query changes no group.
+        let conversation = keys.conversation(group, &Target::Group(group));
+        if conversation.queries.get(&number) != Some(&GroupQuery::Open) {
+            return false;
+        }
+        conversation.queries.insert(number, GroupQuery::Share { opens: true });
+        conversation.read_again();
+        keys.due.insert(group);
+        true
     }
 
     /// Processes the end of a query, if it has created or changed a group.
@@ -436,10 +461,8 @@ impl Keys {
         });
         let mut queries = Vec::new();
         for (number, query) in ended {
-            if self
-                .with_conversation(target, turn, |conversation, _| conversation.queries.contains_key(&number))
-            {
-                queries.push(WaitingQuery::Released(number));
+            if let Some(released) = self.with_conversation(target, turn, |it, _| it.released(number)) {
+                queries.push(released);
                 continue;
             }
             queries.push(WaitingQuery::Ended(number));

@@ -58,12 +58,14 @@ impl Conversation {
             .any(|query| matches!(query, GroupQuery::Share { opens: true } | GroupQuery::Open))
     }
 
-    /// Halts until the floors show if this user may open the group. The opening follows an own closing once that is signed.
+    /// Halts until the floors show if this user may open the group. The opening follows an own closing once that is signed,
+    /// and signs the marker again if another device has dropped it.
     pub(super) fn prepare_opening(&mut self, w: &mut Work<'_>, roster: &Roster) -> Step {
         if !roster.is_admin || !self.has_query_to_open() {
             return Ok(());
         }
-        if self.opening.wish == Some(false) && !self.admissions.as_ref().is_some_and(has_marker) {
+        let is_held = self.queries.values().any(|query| *query == GroupQuery::Share { opens: true });
+        if is_held && self.opening.wish != Some(true) && !self.admissions.as_ref().is_some_and(has_marker) {
             self.change_opening().wish = Some(true);
         }
         self.complete_floors(w)
@@ -114,10 +116,14 @@ impl Conversation {
         self.unsaved.opening |= self.opening.wish.take_if(|opens| *opens).is_some();
     }
 
-    /// Ends this user's wish for a closed group if another device has opened it since.
+    /// Processes the admissions of another device's key event. If it has opened the group, this user's wish for a closed one ends.
     pub(super) fn marker_seen(&mut self, next: &Admissions) {
-        let is_new = has_marker(next) && self.admissions.as_ref().is_some_and(|old| !has_marker(old));
-        if is_new && self.opening.wish == Some(false) {
+        if !has_marker(next) || self.admissions.as_ref().is_some_and(has_marker) {
+            return;
+        }
+        // This device may be catching up with an opening from before its inbox begins.
+        self.change_opening().lacks_earlier_askers = true;
+        if self.admissions.is_some() && self.opening.wish == Some(false) {
             self.change_opening().wish = None;
         }
     }
@@ -157,6 +163,16 @@ impl Conversation {
             self.has_sends = true;
             self.read_again();
         }
+    }
+
+    /// Reads the roster once after the marker has appeared. This device may be the only one that is online.
+    pub(super) fn read_earlier_askers(&mut self, w: &mut Work<'_>) -> Step {
+        if self.opening.lacks_earlier_askers {
+            let roster = self.roster(w)?;
+            self.note_askers(w, &roster);
+            self.change_opening().lacks_earlier_askers = false;
+        }
+        Ok(())
     }
 
     /// Notes the askers of a roster, which the inbox of a new device has not shown.

@@ -401,7 +401,7 @@ impl Conversation {
             || !self.waiting.is_empty()
             || !record.requests.is_empty()
             || self.has_own_change()
-            || !self.opening.askers.is_empty()
+            || self.opening.has_askers()
     }
 
     /// Returns `true` if this device has to bring the MLS group up to date.
@@ -450,7 +450,7 @@ impl Conversation {
         let mut write = self.has_to_write(w).then(|| entered.clone().and_then(|()| self.prepare_to_write(w)));
         // A message that the outbox is about to bring must not be reported as waiting.
         write.take_if(|_| self.is_put_off() && !self.is_asked_to_write());
-        let mut helped = self.answer_state_queries(w);
+        let mut helped = self.answer_state_queries(w).and(self.read_earlier_askers(w));
         if self.opening.unstored.turn == AdmissionTurn::NotPlanned && !self.opening.askers.is_empty() {
             turn = self.await_turn(w); // The roster has just shown them.
         }
@@ -483,6 +483,7 @@ impl Conversation {
         (self.reading, self.planning) = Default::default();
         self.roster.forget();
         self.end_turn();
+        self.unsaved.opening |= std::mem::take(&mut self.opening.lacks_earlier_askers);
         self.opening.unstored.adding.clear();
         self.past.unstored = Default::default();
         // A closing has been reported as done, so no refusal ends it.

@@ -107,6 +107,7 @@ impl Core {
             GroupChange::SetRole(name, role) => Some(Change::Role(role, name)),
             GroupChange::SetPolicy(policy) => Some(Change::Policy(policy)),
             GroupChange::SetOpen(_)
+            | GroupChange::OpenAfter(_)
             | GroupChange::ShareHistory
             | GroupChange::Join
             | GroupChange::LetIn { .. } => return (Some(refusal(ErrorCode::NotAllowed)), Vec::new()),

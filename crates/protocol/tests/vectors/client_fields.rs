@@ -294,6 +294,7 @@ fn change_to_json(change: &GroupChange) -> Value {
         GroupChange::SetRole(user, role) => json!({"role": {"role": role.number(), "user": user.as_str()}}),
         GroupChange::SetPolicy(policy) => json!({"policy": policy.bits()}),
         GroupChange::SetOpen(is_open) => json!({"open": is_open}),
+        GroupChange::OpenAfter(last) => json!({"open_after": last.0}),
         GroupChange::ShareHistory => json!({"share_history": null}),
         GroupChange::Join => json!({"join": null}),
         GroupChange::LetIn { user, asked } => json!({"let_in": {"asked": asked.0, "user": user.as_str()}}),
@@ -316,6 +317,7 @@ fn change_from_json(change: &Fields<'_>) -> GroupChange {
         }
         "policy" => GroupChange::SetPolicy(Policy::from_bits(change.u8(kind)).unwrap()),
         "open" => GroupChange::SetOpen(value.as_bool().unwrap()),
+        "open_after" => GroupChange::OpenAfter(iris_types::KeyEventNumber(change.u64(kind))),
         "share_history" => GroupChange::ShareHistory,
         "join" => GroupChange::Join,
         "let_in" => {

@@ -110,7 +110,7 @@ pub(crate) fn client() -> Vec<ClientFrame> {
     ]
 }
 
-pub(crate) fn of_format_3() -> [ClientFrame; 7] {
+pub(crate) fn of_format_3() -> [ClientFrame; 8] {
     [
         change(57, GroupChange::SetOpen(true)),
         change(58, GroupChange::SetOpen(false)),
@@ -119,6 +119,7 @@ pub(crate) fn of_format_3() -> [ClientFrame; 7] {
         change(61, GroupChange::LetIn { user: user("carol"), asked: Seq(44) }),
         request(62, Request::ListAskers(ReadRoster { group: group(), after: None, limit: 100 })),
         request(63, Request::ReadPins(Target::Group(group()))),
+        change(64, GroupChange::OpenAfter(iris_types::KeyEventNumber(9))),
     ]
 }
 

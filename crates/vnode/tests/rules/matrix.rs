@@ -196,7 +196,7 @@ fn matrix_covers_every_change_and_policy() {
         GroupChange::Describe(_) => 6,
         GroupChange::SetRole(..) => 7,
         GroupChange::SetPolicy(_) => 8,
-        GroupChange::SetOpen(_) => 9,
+        GroupChange::SetOpen(_) | GroupChange::OpenAfter(_) => 9,
         GroupChange::ShareHistory => 10,
         GroupChange::Join => 11,
         GroupChange::LetIn { .. } => 12,

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_types::limits::PICTURE_BYTES_MAX;
-use iris_types::{ErrorCode, GroupChange, Policy, Seq, Timestamp};
+use iris_types::{ErrorCode, GroupChange, KeyEventNumber, Policy, Seq, Timestamp};
 use iris_vnode::group::Membership;
 use iris_vnode::open_group::{self, Relation};
 use iris_vnode::picture::PictureCall;
@@ -24,6 +24,21 @@ fn let_in(sample: &mut Sample, name: &str, asked: u64) -> Outcome {
 
 fn relation(sample: &Sample, name: &str) -> Option<Relation> {
     open_group::describe(&sample.one, &user(name), sample.members_max).map(|group| group.relation)
+}
+
+#[test]
+fn opening_is_refused_unless_it_names_the_last_key_event() {
+    let mut sample = Sample::made("o", Policy::MEMBERS_ADD, &["m"]);
+    sample.act("o", "add c").seq();
+    let id = sample.id();
+    let mut open = |name, last| sample.act_as(name, id, GroupChange::OpenAfter(KeyEventNumber(last)));
+    assert_eq!(open("m", 0).code(), ErrorCode::NotAllowed);
+    assert_eq!(open("o", 0).code(), ErrorCode::KeysChanged);
+    assert_eq!(open("o", 2).code(), ErrorCode::KeysChanged);
+    open("o", 1).seq();
+    assert_eq!(relation(&sample, "new"), Some(Relation::Outside));
+    let id = sample.id();
+    assert!(matches!(sample.act_as("o", id, GroupChange::OpenAfter(KeyEventNumber(1))), Outcome::Nothing));
 }
 
 #[test]

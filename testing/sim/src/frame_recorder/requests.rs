@@ -175,6 +175,7 @@ fn requested_change(author: &UserId, change: &GroupChange) -> Change {
         GroupChange::SetRole(user, role) => Change::Role(role, user),
         GroupChange::SetPolicy(policy) => Change::Policy(policy),
         GroupChange::SetOpen(is_open) => Change::Policy(Policy::OPEN_HISTORY.with_openness(is_open)),
+        GroupChange::OpenAfter(_) => Change::Policy(Policy::OPEN_HISTORY.with_openness(true)),
         GroupChange::ShareHistory => Change::Policy(Policy::OPEN_HISTORY),
         GroupChange::Join => Change::Invited(author.clone()),
     }

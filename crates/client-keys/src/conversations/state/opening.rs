@@ -15,6 +15,8 @@ pub(crate) struct Opening {
     pub(crate) wish: Option<bool>,
     /// Users who have asked to join, and of whom this device does not know yet that they have their keys.
     pub(crate) askers: BTreeSet<UserId>,
+    /// `true` until a device that has just found the marker has read who asked before that.
+    pub(crate) lacks_earlier_askers: bool,
     /// `true` while this device's own user waits to be let in.
     pub(crate) is_asking: bool,
     pub(crate) unstored: Unstored,
@@ -55,7 +57,12 @@ pub(crate) struct EntryWait {
 impl Opening {
     /// Returns `true` if there is nothing to store.
     pub(crate) fn is_empty(&self) -> bool {
-        self.wish.is_none() && self.askers.is_empty() && !self.is_asking
+        self.wish.is_none() && !self.has_askers() && !self.is_asking
+    }
+
+    /// Returns `true` if somebody may be waiting for this device.
+    pub(crate) fn has_askers(&self) -> bool {
+        self.lacks_earlier_askers || !self.askers.is_empty()
     }
 }
 

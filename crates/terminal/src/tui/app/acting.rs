@@ -153,6 +153,7 @@ fn done_words(change: &GroupChange) -> String {
         | GroupChange::SetRole(..)
         | GroupChange::SetPolicy(_)
         | GroupChange::SetOpen(_)
+        | GroupChange::OpenAfter(_)
         | GroupChange::ShareHistory => t!("changed"),
     }
 }
