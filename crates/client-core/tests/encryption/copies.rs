@@ -1,9 +1,10 @@
 //! Conversations in which a device goes on from an older copy of its database.
 
-use iris_client_core::NewMessage;
+use iris_client_core::{Draft, NewMessage, Outcome, Reference};
 use iris_types::{ErrorCode, Refusal};
 
 use super::chat::*;
+use super::content::{world_with_timelines, write};
 use super::restores::{ALICE, BOB, alice_and_bob, delivered, take_steps};
 use crate::world::{text, user};
 
@@ -117,4 +118,33 @@ fn device_whose_own_database_is_set_back_writes_in_a_new_key_epoch_and_its_copy_
     world.calm();
     assert_eq!(read(&world, BOB, direct()), ["one", "two", "three"]);
     assert!(!world.devices[BOB].has_keys());
+}
+
+#[test]
+fn edit_that_a_copy_of_the_device_has_sent_for_its_own_text_is_not_reported_as_sent() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    write(&mut world, ALICE, &to("bob"), "before");
+    // Without a connection the text gets no id, so each copy draws its own.
+    world.is_down = true;
+    world.disconnect(ALICE);
+    let first = Reference::Unsent(world.send(ALICE, NewMessage::new(to("bob"), text("helo"))));
+    world.drain();
+    world.is_down = false;
+    world.server.key_log(direct()).is_stalled = true;
+    world.restart(ALICE);
+    world.run_until(|world| world.devices[ALICE].core.is_ready());
+    let edit = world.send(ALICE, NewMessage::new(to("bob"), Draft::edit(first, "hello").unwrap()));
+    world.run_until(|world| world.devices[ALICE].database.restored().unsent.len() == 2);
+    let copy = world.devices[ALICE].database.clone();
+    assert!(matches!(world.devices[ALICE].ids_unsent()[..], [None, Some(_)]));
+    world.server.key_log(direct()).is_stalled = false;
+    world.calm();
+
+    world.server.forget_cursors();
+    world.devices[ALICE].database = copy;
+    world.restart(ALICE);
+    world.calm();
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["before", "hello", "helo"]);
+    let outcomes = world.devices[ALICE].outcomes();
+    assert_eq!(outcomes.last(), Some(&(edit, Outcome::Failed(ErrorCode::IdConflict.into()))));
 }

@@ -1,6 +1,6 @@
 //! Decrypts pages of history with root keys, before their queries get them.
 
-use iris_client_base::{Content, QueryNumber, no_key_after_loss, placeholder};
+use iris_client_base::{Content, QueryNumber, Reference, no_key_after_loss, placeholder};
 use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::request::HistoryPage;
 use iris_types::{
@@ -164,24 +164,37 @@ impl Conversation {
         else {
             return Ok(()); // The page does not have the id.
         };
-        // After a restore the server can have an earlier ciphertext, which a device without a key backup cannot decrypt.
-        let is_same = sought.has_own_id
+        // Two copies of a database can give a waiting message different ids, so their edits of it differ under one id.
+        let reference = reference_of(&sought.body);
+        let is_same = sought.has_own_id && reference.is_none()
             || ciphertext
                 .is_some_and(|it| it.kind() == entry.body.kind() && it.bytes() == entry.body.bytes())
             || match encrypted(entry)
                 .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
                 .transpose()?
             {
+                Some(Some(Decryption::Final(body, Some(_)))) if sought.has_own_id => {
+                    reference_of(&body).is_none_or(|it| Some(it) == reference)
+                }
                 Some(Some(Decryption::Final(body, Some(_)))) => {
                     body == sought.body
                         || Content::of(&body).is_some_and(|it| Some(it) == Content::of(&sought.body))
                 }
-                _ => false,
+                // After a restore the server can have an earlier ciphertext, which a device without a key backup cannot decrypt.
+                _ => sought.has_own_id,
             };
         if is_same {
             entry.body = sought.body.clone();
         }
         Ok(())
+    }
+}
+
+/// Returns the message that a body changes or replies to.
+fn reference_of(body: &Body) -> Option<Reference> {
+    match Content::of(body)? {
+        Content::Message { reply_to, .. } => reply_to,
+        content => content.target().cloned(),
     }
 }
 
