@@ -1,6 +1,6 @@
 //! The records that a server keeps beside its backups, and the part of a restore that applies them.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use iris_types::{CellId, UserId};
@@ -21,9 +21,9 @@ pub(crate) struct Records {
     pub(crate) since_backup: Vec<Revocation>,
     /// The deletions that a restore keeps in force.
     pub(super) removals: Arc<RestoredRemovals>,
-    /// The records that each cell has to apply before the server accepts a client.
-    to_repeat: VecDeque<(CellId, Revocation)>,
-    /// The command for the first of those, and its time.
+    /// The commands that the cells have to carry out before the server accepts a client, each with its user.
+    to_repeat: VecDeque<(CellId, UserId, AdminCommand)>,
+    /// The id of the first of those, and its time.
     asked: Option<(AdminId, u64)>,
 }
 
@@ -83,10 +83,22 @@ impl World {
                 (u32::MAX, false)
             }
         });
-        // The cells that are not the user's home ignore a record. A user who was moving in the backup gets it in the second round.
-        let rounds = self.options.cells.min(2);
-        for cell in (0..rounds).flat_map(|_| 0..self.options.cells).map(CellId) {
-            self.server.records.to_repeat.extend(records.iter().map(|record| (cell, record.clone())));
+        // The rejoin of a region gives each user a home before the records are applied. Here the moves in the backup end instead.
+        let to_repeat = &mut self.server.records.to_repeat;
+        if self.options.cells > 1 {
+            for user in BTreeSet::from_iter(records.iter().map(|record| &record.user)) {
+                to_repeat.push_back((
+                    CellId(0),
+                    user.clone(),
+                    AdminCommand::Home { user: user.clone(), order: None },
+                ));
+            }
+        }
+        // The cells that are not the user's home ignore a record.
+        for cell in (0..self.options.cells).map(CellId) {
+            for record in &records {
+                to_repeat.push_back((cell, record.user.clone(), AdminCommand::of_revocation(record.clone())));
+            }
         }
     }
 
@@ -94,11 +106,11 @@ impl World {
     pub(super) fn repeat_next_record(&mut self) {
         let server = &self.server;
         let is_asked = server.records.asked.is_some_and(|(_, at)| self.now < at + ANSWER_MS_MAX);
-        let Some((cell, record)) = server.records.to_repeat.front().filter(|_| !is_asked) else {
+        let Some((cell, user, command)) = server.records.to_repeat.front().filter(|_| !is_asked) else {
             return; // There is nothing to do now.
         };
-        let Some(worker) = server.worker_for(*cell, &record.user) else { return }; // The cell is not up yet.
-        let command = AdminCommand::of_revocation(record.clone());
+        let Some(worker) = server.worker_for(*cell, user) else { return }; // The cell is not up yet.
+        let command = command.clone();
         let id = AdminId(self.random.u64(..));
         self.server.records.asked = Some((id, self.now));
         self.send_to_worker(
@@ -110,7 +122,12 @@ impl World {
     pub(super) fn record_answered(&mut self, id: AdminId, answer: &AdminAnswer) {
         let records = &mut self.server.records;
         let is_awaited = records.asked.take_if(|(asked, _)| *asked == id).is_some();
-        if is_awaited && !matches!(answer, AdminAnswer::Refused(_)) {
+        let is_done = match answer {
+            AdminAnswer::Home(status) => status.moving_to.is_none(),
+            AdminAnswer::Refused(_) => false,
+            _ => true,
+        };
+        if is_awaited && is_done {
             records.to_repeat.pop_front();
             self.repeat_next_record();
         }
