@@ -125,7 +125,11 @@ impl World {
         let is_done = match answer {
             AdminAnswer::Home(status) => status.moving_to.is_none(),
             AdminAnswer::Refused(_) => false,
-            _ => true,
+            AdminAnswer::Done
+            | AdminAnswer::Devices(_)
+            | AdminAnswer::Account(_)
+            | AdminAnswer::Groups { .. }
+            | AdminAnswer::Sent { .. } => true,
         };
         if is_awaited && is_done {
             records.to_repeat.pop_front();
