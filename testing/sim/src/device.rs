@@ -154,7 +154,6 @@ impl World {
         };
         let restored = process.database.restored();
         process.core = Some(if self.encryption.is_on {
-            self.encryption.forget_reach(index, &restored.unsent);
             self.encryption.client(index, config, restored, seed)
         } else {
             ClientCore::new(config, restored, seed)

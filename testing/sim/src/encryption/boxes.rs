@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_client_core::{ClientEvent, Outcome, SettledMessage, UnsentMessage};
+use iris_client_core::{ClientEvent, Outcome, SettledMessage};
 use iris_e2ee::{KeyBackup, UserKeyPair};
 use iris_types::{KeyEventNumber, UserId};
 
@@ -39,13 +39,6 @@ impl Scenario {
             let places = promises.ids.iter().filter(|((device, _), id)| *device == index && **id == entry.id);
             let named = places.filter_map(|(place, _)| promises.named.remove(place)).flatten();
             promises.without_keys.insert(entry.id, named.collect());
-        }
-    }
-
-    /// Forgets the notices about messages that a starting device will send again. It has to name the users anew.
-    pub(crate) fn forget_reach(&mut self, index: usize, unsent: &[UnsentMessage]) {
-        for message in unsent {
-            self.promises.named.remove(&(index, message.number));
         }
     }
 
