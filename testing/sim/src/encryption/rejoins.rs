@@ -172,7 +172,7 @@ impl World {
 
     /// Lets the restored cells rejoin one after the other. Returns `false` if one cannot, or if `iris restore` would
     /// refuse because an account is lost.
-    fn rejoin_all(&mut self, cells: &[CellId]) -> bool {
+    pub(super) fn rejoin_all(&mut self, cells: &[CellId]) -> bool {
         cells.iter().all(|cell| self.repeat(|world, _| world.prepare_rejoin(*cell)))
             && cells.iter().all(|cell| {
                 let mut lost_users = Vec::new();

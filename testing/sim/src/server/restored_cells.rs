@@ -46,6 +46,14 @@ impl World {
         self.server.follows_marks = true;
     }
 
+    /// Keeps the members of all cells from starting until they have rejoined, and returns the cells. The server has to be down.
+    pub(crate) fn await_rejoins(&mut self) -> Vec<CellId> {
+        let cells = Vec::from_iter((0..self.options.cells).map(CellId));
+        self.server.lost_cells.extend(&cells);
+        self.server.follows_marks = true;
+        cells
+    }
+
     /// Prepares a restored cell, so that it answers the other restored ones.
     pub(crate) fn prepare_rejoin(&mut self, cell: CellId) -> Result<(), RejoinError> {
         self.with_restored(cell, |_, restored| Ok(restored.prepare()?))

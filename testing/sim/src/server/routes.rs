@@ -40,6 +40,8 @@ impl World {
     pub(super) fn member_serves(&mut self, worker: usize, served: ServedVnodes) {
         if let Some(member) = self.server.member(worker) {
             member.served = served.clone();
+            let cell = member.cell;
+            self.server.begun_cells.extend((!served.is_empty()).then_some(cell));
             self.recorder.note(|| format!("worker {worker} serves {served:?}"));
             self.send_to_edge(worker, ToEdge::Serving(served));
         }

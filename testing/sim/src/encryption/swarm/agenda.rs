@@ -182,6 +182,9 @@ impl World {
     }
 
     fn back_up_or_restore(&mut self, agenda: &mut Agenda) -> Progress {
+        if self.options.cells > 1 && self.server.begun_cells.len() < usize::from(self.options.cells) {
+            return Progress::Later(RETRY_MS);
+        }
         // A disk with a planned fault cannot be copied or replaced. Later faults come as planned.
         self.end_faults();
         self.has_faults = true;
@@ -192,6 +195,11 @@ impl World {
         let messages = self.restore_server(backup);
         let acknowledged = self.encryption.note_loss(&messages);
         agenda.restore = Some(Restore { messages, acknowledged });
+        if self.options.cells > 1 {
+            let cells = self.await_rejoins();
+            self.rejoin_all(&cells);
+            self.has_faults = true;
+        }
         self.keep_devices_away(&(0..agenda.end_ms / 2));
         Progress::Done
     }
