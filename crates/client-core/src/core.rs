@@ -46,7 +46,7 @@ use self::encryption::Encryption;
 use self::timeline_news::EncryptionWatch;
 use crate::conversations::Conversations;
 use crate::inbox::Inbox;
-use crate::journal::{Journal, LastMessage, restore_clock};
+use crate::journal::{Journal, LastMessage, Reaches, restore_clock};
 use crate::link::Link;
 use crate::load::ServerLoad;
 use crate::outbox::Outbox;
@@ -107,7 +107,7 @@ impl ClientCore {
         let mut keys = StoredKeys::new(restored.keys);
         let mut inbox = Inbox::new(restored.cursor, restored.base, LastMessage::restore(&mut keys));
         let outbox = Outbox::restore(restored.unsent, &restored.settled, restored.last_number);
-        restored.settled.into_iter().for_each(|settled| outputs.event(ClientEvent::Settled(settled)));
+        let reaches = Reaches::restore(&mut keys, restored.settled, &mut outputs);
         inbox.redeliver(restored.undelivered, &mut outputs);
         Self {
             window: config.window.max(1),
@@ -120,7 +120,7 @@ impl ClientCore {
             load: ServerLoad::default(),
             requests: Requests::default(),
             outbox,
-            journal: Journal::restore(keys),
+            journal: Journal::restore(keys, reaches),
             inbox,
             conversations: Conversations::restore(restored.targets),
             queries: PendingQueries::default(),
@@ -281,7 +281,10 @@ impl ClientCore {
     pub fn handled(&mut self, mark: HandledUpTo) {
         match mark {
             HandledUpTo::Entries(up_to) => self.inbox.handled(up_to, &mut self.outputs),
-            HandledUpTo::Send(number) => self.outbox.outcome_handled(number, &mut self.outputs),
+            HandledUpTo::Send(number) => {
+                self.outbox.outcome_handled(number, &mut self.outputs);
+                self.journal_work().forget_reach(number);
+            }
             HandledUpTo::Query(number) => self.queries.part_handled(number),
             HandledUpTo::Decrypted(number) => {
                 if let Some(encryption) = &mut self.encryption {
@@ -379,6 +382,11 @@ impl ClientCore {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
         let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
         let is_repeat = self.outbox.is_repeat(number);
+        if let Some((encryption, unsent)) = self.encryption.as_ref().zip(self.outbox.unsent(number))
+            && let Some(reach) = encryption.keys.reach(unsent, seq, &self.config.user)
+        {
+            self.journal_work().report_reach(reach.into());
+        }
         let Some(unsent) = self.outbox.settle(number, outcome, &mut self.outputs) else {
             return; // The answer and the inbox entry both show the message. The first one has settled it.
         };

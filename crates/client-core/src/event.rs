@@ -127,8 +127,7 @@ pub enum ClientEvent {
     /// [`crate::EncryptionQuery::AllowPlainText`] decides.
     CannotRead { with: Target, users: Vec<UserId>, is_encrypted: bool },
     /// The message `number` is sent, but these other members have no copy of its key for their accounts. Occurs before its
-    /// [`Self::Settled`], unless both lists are empty. If the client is killed between the two, it may have to send the message
-    /// again, and the notice then no longer applies.
+    /// [`Self::Settled`], unless both lists are empty. If that comes again after a start, so does this notice.
     ///
     /// Those in `without_keys` read it on devices that are in use now, or get its key when another member is online.
     Reach { number: MessageNumber, with: Target, without_keys: Vec<UserId>, first_keys: Vec<FirstKey> },

@@ -36,6 +36,8 @@ struct PendingQuery {
     kind: QueryKind,
     state: State,
     refusals: u32,
+    /// Number of times that another key event has come before the opening of a group.
+    overtakings: u32,
     /// `true` if the application has chosen the id of a group's creation, which then never changes.
     is_id_given: bool,
 }
@@ -271,11 +273,11 @@ impl PendingQueries {
         self.part_handled(number);
     }
 
-    /// Counts a refusal of a query, and returns the number of its refusals.
-    pub(crate) fn count_refusal(&mut self, number: QueryNumber) -> u32 {
+    /// Records that another key event has come before an opening, and returns how often that has happened.
+    pub(crate) fn count_overtaking(&mut self, number: QueryNumber) -> u32 {
         self.queries.get_mut(&number).map_or(0, |query| {
-            query.refusals = query.refusals.saturating_add(1);
-            query.refusals
+            query.overtakings = query.overtakings.saturating_add(1);
+            query.overtakings
         })
     }
 
@@ -326,8 +328,10 @@ impl PendingQueries {
 
     fn insert(&mut self, kind: QueryKind) -> QueryNumber {
         let number = self.number();
-        self.queries
-            .insert(number, PendingQuery { kind, state: State::Due, refusals: 0, is_id_given: false });
+        self.queries.insert(
+            number,
+            PendingQuery { kind, state: State::Due, refusals: 0, overtakings: 0, is_id_given: false },
+        );
         number
     }
 }

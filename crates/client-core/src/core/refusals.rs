@@ -1,7 +1,7 @@
 //! Processes the server's refusals of requests: it repeats, looks up or fails what was refused.
 
 use iris_client_base::{RetryDelay, new_message_id};
-use iris_types::limits::OPENING_REFUSALS_MAX;
+use iris_types::limits::OPENING_REPEATS_MAX;
 use iris_types::request::{RequestId, Sent};
 use iris_types::{ErrorCode, Refusal, Timestamp};
 
@@ -115,7 +115,7 @@ impl ClientCore {
         // The same opening would be refused again, so it first needs a new look at the key log.
         let is_overtaken = refusal.code == ErrorCode::KeysChanged && self.queries.change_of(query).is_some();
         if is_overtaken
-            && self.queries.count_refusal(query) < OPENING_REFUSALS_MAX
+            && self.queries.count_overtaking(query) <= OPENING_REPEATS_MAX
             && self.encryption.as_mut().is_some_and(|it| it.keys.opening_overtaken(query))
         {
             return self.queries.hold(query);

@@ -7,7 +7,7 @@ use iris_client_base::StoredKeys;
 use iris_client_keys::Keys;
 use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
-use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Timestamp};
+use iris_types::{Body, BodyKind, ConversationId, Durability, ErrorCode, MessageId, Target, Timestamp};
 
 use super::Work;
 use super::lost_message::{LossCause, LostMessage};
@@ -131,6 +131,22 @@ impl Work<'_> {
         stored::delete(self.outputs, stored::numbered(LOST, lost.0));
         self.outputs.then(AfterStored::Event(ClientEvent::LossEnded { with: message.to }));
         true
+    }
+
+    /// Forgets a lost message that the server has committed again. A copy of this device can have repeated it.
+    pub(super) fn own_message_back(
+        &mut self,
+        conversation: ConversationId,
+        id: MessageId,
+        sent_at: Timestamp,
+    ) {
+        let is_back = |lost: &&LostMessage| {
+            lost.id == id && lost.sent_at < sent_at && lost.to.conversation(self.me) == conversation
+        };
+        let number = self.journal.lost.messages().find(is_back).map(|lost| lost.number);
+        if let Some(number) = number {
+            self.discard_lost(number);
+        }
     }
 
     /// Takes a repeated message out of the outbox because it has failed for good.

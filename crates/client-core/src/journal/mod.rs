@@ -6,6 +6,7 @@
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
 //! - `follow_ups.rs`: the deletions that the client sends by itself.
 //! - `erasure.rs`, `deleted.rs`: deleted and expired messages are forgotten, and the names of deleted ones are kept.
+//! - `reaches.rs`: the members whom a message has not reached, until the application has processed its result.
 //! - `clock.rs`: the stored lead of the server's clock, which delays that.
 //! - `keys.rs`: the readers of encrypted messages, and the members whom a restore has brought back.
 //!
@@ -24,6 +25,7 @@ mod losses;
 mod lost_message;
 mod messages;
 mod place;
+mod reaches;
 mod readers;
 mod repair;
 mod signs;
@@ -47,6 +49,7 @@ use self::losses::LostMessages;
 pub use self::lost_message::{LossCause, LostMessage};
 use self::messages::{Content, Messages};
 use self::place::{OwnEntry, Place};
+pub(crate) use self::reaches::Reaches;
 pub(crate) use self::repair::RepairStep;
 use self::repair::Repairs;
 use self::signs::Signs;
@@ -63,6 +66,7 @@ pub(crate) struct Journal {
     departures: Departures,
     lost: LostMessages,
     follow_ups: FollowUps,
+    reaches: Reaches,
     pub(crate) deleted: Deleted,
     repairs: Repairs,
     signs: Signs,
@@ -89,12 +93,13 @@ impl Journal {
     }
 
     /// Reads the stored values whose names begin with [`PREFIX`].
-    pub(crate) fn restore(mut stored: StoredKeys) -> Self {
+    pub(crate) fn restore(mut stored: StoredKeys, reaches: Reaches) -> Self {
         Self {
             messages: Messages::restore(&mut stored),
             departures: Departures::restore(&mut stored),
             lost: LostMessages::restore(&mut stored),
             follow_ups: FollowUps::restore(&mut stored),
+            reaches,
             deleted: Deleted::restore(&mut stored),
             repairs: Repairs::restore(&mut stored),
             signs: Signs::restore(&mut stored),
@@ -136,6 +141,7 @@ impl Work<'_> {
             return;
         }
         self.end_follow_up(unsent.number);
+        self.own_message_back(conversation, id, sent_at);
         self.check_place(conversation, seq, id);
         let after_entry = self.journal.signs.entry_before(sent_at, self.inbox.cursor());
         let readers = self.journal.messages.readers.number_of(&unsent.to, self.protection(unsent));

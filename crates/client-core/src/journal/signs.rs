@@ -122,6 +122,7 @@ impl Work<'_> {
         sent_at: Timestamp,
     ) {
         self.journal.signs.newest_own_entry = sent_at;
+        self.own_message_back(conversation, id, sent_at);
         if let Some(entry) = self.journal.messages.at(conversation, seq).filter(|entry| entry.place.id == id)
         {
             entry.inbox_entry = OwnEntry::Settled;

@@ -8,6 +8,7 @@
 //! j/departure/N  number 8 · group 16 · user 1+n · author 1+n · place · is brought back 1 · is invited 1
 //! j/lost/N       number 8 · target · id 16 · sent at 8 · durability 1+n · cause 1 · has a body 1 · body
 //! j/follow-up/N  number 8 · stands for a lost deletion 1 · that one, as in j/lost/
+//! j/reach/N      number 8 · target · count 4 · users without keys, each 1+n · count 4 · for each first key: user 1+n · is held 1
 //! j/deleted/M    id 16 · conversation 16 · author 1+n
 //! j/repair/T     target · anchors before 8 · is announced 1
 //! j/lead         milliseconds 8 · seen at 8 · lasted 8

@@ -10,7 +10,7 @@ use iris_types::{GroupChange, MessageId, Policy};
 use super::account::{add, create_recovery_key, stored};
 use super::chat::{approved, change, create_group, history, say, to, waits, world_of};
 use super::contacts::contact;
-use crate::world::{World, message, user};
+use crate::world::{Death, World, message, user};
 
 const ALICE: usize = 0;
 const BOB: usize = 1;
@@ -137,6 +137,29 @@ fn chosen_id_that_is_sent_again_after_a_restart_names_the_invited_user_again() {
         world.send(ALICE, NewMessage { id, ..message("bob", "welcome") });
         world.calm();
         assert_eq!(reaches(&world, ALICE), [(vec![], vec!["bob".to_owned()])]);
+    }
+}
+
+#[test]
+fn device_that_is_killed_at_any_store_names_the_invited_user_with_each_result() {
+    for death in [Death::BeforeStore, Death::AfterStore] {
+        for store in 1.. {
+            let mut world = world_of(&["alice"]);
+            invite_bob(&mut world, 1);
+            world.send(ALICE, message("bob", "welcome"));
+            world.run_until(|world| stored(world, ALICE, "c/outbox/1").is_some());
+            world.devices[ALICE].dies = Some(death(world.devices[ALICE].stores_seen() + store));
+            world.calm();
+            let results =
+                world.devices[ALICE].events.iter().filter(|it| matches!(it, ClientEvent::Settled(_)));
+            let expected = vec![(vec![], vec!["bob".to_owned()]); results.count()];
+            assert!(!expected.is_empty());
+            assert_eq!(reaches(&world, ALICE), expected, "{:?}", death(store));
+            assert!(stored(&world, ALICE, "j/reach/0000000000000001").is_none());
+            if world.devices[ALICE].deaths == 0 {
+                break;
+            }
+        }
     }
 }
 

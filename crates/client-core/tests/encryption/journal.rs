@@ -1,6 +1,6 @@
 //! Senders repair a restore of the server from their journals.
 
-use iris_client_core::{ClientEvent, Draft, EncryptionQuery, LossCause, LostMessage};
+use iris_client_core::{ClientEvent, Draft, EncryptionQuery, LossCause, LostMessage, NewMessage};
 use iris_protocol::Versions;
 use iris_types::limits::{JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX};
 use iris_types::{ConversationId, ErrorCode, GroupChange, Policy, Seq};
@@ -111,8 +111,8 @@ fn both_screens_learn_the_new_place_of_a_repeated_message() {
     assert_quiet(&world);
 }
 
-#[test]
-fn message_is_not_repeated_for_a_new_identity_but_can_be_sent_again() {
+/// Returns a world in which a restore has lost Alice's text "secret". She has not repeated it, because Bob has new keys.
+fn world_with_loss() -> World {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, ALICE, &to("bob"), "kept");
     let backup = world.server.clone();
@@ -124,6 +124,22 @@ fn message_is_not_repeated_for_a_new_identity_but_can_be_sent_again() {
     world.calm();
     world.restart(ALICE);
     world.calm();
+    world
+}
+
+#[test]
+fn loss_ends_when_its_message_is_back_in_the_history() {
+    let mut world = world_with_loss();
+    let id = Some(lost(&world, ALICE)[0].id);
+    world.send(ALICE, NewMessage { id, ..message("bob", "secret") });
+    world.calm();
+    assert_eq!(read(&world, BOB, direct()).last().unwrap(), "secret");
+    assert_eq!(lost(&world, ALICE), []);
+}
+
+#[test]
+fn message_is_not_repeated_for_a_new_identity_but_can_be_sent_again() {
+    let mut world = world_with_loss();
     assert_eq!(world.server.history_of(&user("alice"), &user("bob")).len(), 1);
     assert_eq!(
         world.devices[ALICE].notices.iter().filter(|it| matches!(it, ClientEvent::Lost(_))).count(),

@@ -306,6 +306,24 @@ fn shared_history_reaches_a_present_member_from_boxes() {
 }
 
 #[test]
+fn group_shows_an_open_history_before_any_of_it_is_handed_over() {
+    for change_of_admin in [GroupChange::ShareHistory, GroupChange::SetOpen(true)] {
+        let (mut world, group, target) = closed_group();
+        change(&mut world, ALICE, group, GroupChange::Add(user("carol")));
+        say(&mut world, ALICE, &target, "three");
+        let before = epochs(&mut world, group);
+        world.devices[ALICE].core.ask(Query::ChangeGroup { group, change: change_of_admin }).unwrap();
+        while epochs(&mut world, group) == before {
+            assert!(world.step());
+        }
+        world.turn_off(ALICE);
+        let policy = world.server.groups[&group].policy;
+        assert_eq!(policy, Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY));
+        assert_rests(&mut world);
+    }
+}
+
+#[test]
 fn shared_history_skips_a_member_who_has_started_over() {
     let (mut world, group, target) = closed_group();
     let new = start_over(&mut world, BOB);

@@ -14,7 +14,9 @@ use iris_types::{ConversationId, KeyEventNumber, Seq, Target, UserId};
 use super::halt::{Halt, Step};
 use super::state::floors::KnownFloors;
 use super::state::reading::Reading;
-use super::state::{Conversation, Record, Trusted, Work};
+use super::state::record::Record;
+use super::state::trusted::Trusted;
+use super::state::{Conversation, Work};
 use super::tag::Asked;
 use crate::{Alarm, WaitReason};
 

@@ -49,7 +49,7 @@ impl Conversation {
         // After a restore, later grants may be false. But whoever belonged to a key epoch could have its root key anyway.
         let (user, list) = asker;
         let is_granted = |epoch: &KeyEventNumber| {
-            grants.at_once.contains(epoch)
+            grants.by_own_admissions.contains(epoch)
                 || grants.granted.contains(epoch) && self.trust_allows(&user, list, *epoch)
         };
         Ok(roots.into_values().filter(|root| is_granted(&root.key_event())).collect())
@@ -145,7 +145,7 @@ impl Conversation {
             walk.admissions = Some(next);
         }
         check.grant();
-        check.grants.at_once.extend(check.grants.granted.get(&event.number));
+        check.grants.by_own_admissions.extend(check.grants.granted.get(&event.number));
         Ok(())
     }
 

@@ -1,4 +1,4 @@
-//! The server's roster, and the queries by which the user admits others or changes a group.
+//! The queries by which the user admits others or changes a group.
 //!
 //! An invitation is signed first, and then requested. The stored intention is settled against the roster afterwards, in the
 //! same way after a success, a refusal and a crash: the user is admitted if the roster has them, and withdrawn if not.
@@ -8,80 +8,18 @@ use std::collections::BTreeSet;
 use iris_client_base::QueryNumber;
 use iris_e2ee::{Admissions, CollectTree};
 use iris_types::keys::KeyEvent;
-use iris_types::limits::{PAGE_ITEMS_MAX, QUERIES_MAX};
-use iris_types::request::{ReadRoster, Request, Sent};
+use iris_types::limits::QUERIES_MAX;
+use iris_types::request::Sent;
 use iris_types::{ConversationId, ErrorCode, GroupChange, KeyEventNumber, Policy, Seq, Target, UserId};
 
 use super::halt::{Halt, Step};
+use super::state::record::Record;
 use super::state::roster::{GroupQuery, Roster};
-use super::state::{Conversation, Record, Trusted, Work};
-use super::tag::{Asked, Tag};
-use crate::users::Moment;
-use crate::{
-    Alarm, ConversationEncryption, EncryptionEvent, EncryptionFailure, Keys, Readiness, Turn, WaitReason,
-};
+use super::state::trusted::Trusted;
+use super::state::{Conversation, Work};
+use crate::{EncryptionFailure, Keys, Readiness, Turn, WaitReason};
 
 impl Conversation {
-    pub(super) fn roster(&self, w: &mut Work<'_>) -> Step<Roster> {
-        let (group, state) = match &self.target {
-            Target::Group(group) => (*group, &self.roster),
-            Target::User(other) => {
-                let users = [(other.clone(), true), (w.me.clone(), true)].into_iter().collect_tree();
-                return Ok(Roster { users, ..Roster::default() });
-            }
-        };
-        if !state.has_users {
-            let after = state.roster.users.keys().next_back().cloned();
-            let read = ReadRoster { group, after, limit: PAGE_ITEMS_MAX as u16 };
-            w.cx.requests
-                .ask(Tag::Conversation(self.id, Asked::Roster(state.round)), Request::ReadRoster(read));
-        }
-        if !state.has_policy {
-            w.cx.requests
-                .ask(Tag::Conversation(self.id, Asked::Group(state.round)), Request::ReadGroup { group });
-        }
-        if state.lacks_askers {
-            let read = ReadRoster { group, after: None, limit: PAGE_ITEMS_MAX as u16 };
-            w.cx.requests
-                .ask(Tag::Conversation(self.id, Asked::Askers(state.round)), Request::ListAskers(read));
-        }
-        (state.has_users && state.has_policy && !state.lacks_askers)
-            .then(|| state.roster.clone())
-            .ok_or(Halt::Server)
-    }
-
-    /// Raises an alarm for each member who is not in `next`. Halts if this device's user is one.
-    pub(super) fn report_not_admitted(
-        &mut self,
-        w: &mut Work<'_>,
-        roster: &Roster,
-        next: &Admissions,
-    ) -> Step {
-        for user in
-            roster.users.keys().filter(|user| roster.is_member(user) && !next.users.contains_key(*user))
-        {
-            let is_explained =
-                self.record.admitting.contains_key(user) || self.journaled.brought_back.contains(user);
-            if is_explained && user != w.me {
-                continue;
-            }
-            // The admission can be newer than the last read of the key log.
-            if !std::mem::replace(&mut self.roster.is_confirmed, true) {
-                self.read_key_log();
-                self.follow(w)?;
-            }
-            if user == w.me {
-                return Err(Halt::Waits(WaitReason::NotAdmitted));
-            }
-            if self.is_back_by_a_restore(user) {
-                self.journaled.returned.push(user.clone());
-            } else if self.roster.reported.insert(user.clone()) {
-                w.alarm(Alarm::NotAdmitted { conversation: self.id, user: user.clone() });
-            }
-        }
-        Ok(())
-    }
-
     /// Returns `true` if a change by this user has yet to be signed.
     pub(super) fn has_own_change(&self) -> bool {
         !self.record.admitting.is_empty()
@@ -148,75 +86,6 @@ impl Conversation {
         }
     }
 
-    /// Answers the queries for the state of encryption, once the roster and the device lists are read.
-    pub(super) fn answer_state_queries(&mut self, w: &mut Work<'_>) -> Step {
-        if self.queries.values().any(|query| *query == GroupQuery::State) {
-            let (roster, mut is_read) = (self.roster(w)?, true);
-            for user in roster.users.keys().filter(|user| roster.is_member(user)) {
-                is_read &=
-                    w.users.lists().contains_key(user) || w.users.read_since(user, Moment::START, &mut w.cx);
-            }
-            is_read.then_some(()).ok_or(Halt::Server)?;
-            self.answer_state(w, &roster);
-            self.note_askers(w, &roster);
-            // The lines about changed keys say who lacks the earlier messages.
-            self.reading.replay.is_wanted |=
-                roster.users.keys().any(|user| !w.users.former_lists(user).is_empty());
-        }
-        Ok(())
-    }
-
-    pub(super) fn answer_state(&mut self, w: &mut Work<'_>, roster: &Roster) {
-        if self.queries.values().all(|query| *query != GroupQuery::State) {
-            return;
-        }
-        let admitted = self.admissions.as_ref().map(|admissions| &admissions.users);
-        let is_reader = |user: &&UserId| {
-            admitted.is_none_or(|users| users.contains_key(*user)) && !self.record.departed.contains(*user)
-        };
-        let users = roster.users.keys().chain(
-            admitted
-                .into_iter()
-                .flat_map(|users| users.iter().filter(|(_, it)| it.since.is_none()).map(|(user, _)| user)),
-        );
-        let readers: BTreeSet<UserId> =
-            users.filter(is_reader).filter(|_| !self.writes_plain_text()).cloned().collect_tree();
-        let unconfirmed = self.unconfirmed(w, readers.iter(), roster);
-        self.readers.unstored.presented.clone_from(&unconfirmed);
-        let members = || roster.users.keys().filter(|user| roster.is_member(user)).cloned();
-        let is_left_out = |user: &UserId| {
-            let is_unknown =
-                self.admissions.as_ref().is_some_and(|admissions| !admissions.users.contains_key(user));
-            is_unknown || self.record.departed.contains(user)
-        };
-        let has_keys =
-            |user: &UserId| w.users.lists().get(user).is_some_and(|list| list.devices().next().is_some());
-        let first_keys = self.first_keys(w, roster);
-        let has_first_key = |user: &UserId| first_keys.iter().any(|key| key.user == *user);
-        let state = ConversationEncryption {
-            with: self.target.clone(),
-            encrypted_from: self.record.encrypted_after.and_then(Seq::next),
-            allows_plain_text: self.writes_plain_text(),
-            without_keys: members().filter(|user| !has_keys(user) && !has_first_key(user)).collect(),
-            not_admitted: members().filter(is_left_out).collect(),
-            unconfirmed,
-            confirmed_by: self.readers.first_seen_from.clone(),
-            undecrypted: self.waiting.expected(),
-        };
-        for (query, _) in self.queries.extract_if(.., |_, query| *query == GroupQuery::State) {
-            if !first_keys.is_empty() {
-                let notice = crate::KeysEvent::FirstKeys {
-                    query,
-                    with: self.target.clone(),
-                    first_keys: first_keys.clone(),
-                };
-                w.cx.outputs.event(notice);
-            }
-            w.cx.event(EncryptionEvent::Conversation { query, state: state.clone() });
-        }
-        self.repeat_resets(w);
-    }
-
     pub(super) fn begin_query(&mut self, number: QueryNumber, query: GroupQuery) {
         match &query {
             GroupQuery::Admit(user) | GroupQuery::Held(user) => {
@@ -278,12 +147,6 @@ impl Conversation {
             GroupQuery::Open => WaitingQuery::Opens(number, self.last()),
             _ => WaitingQuery::Released(number),
         })
-    }
-
-    pub(super) fn read_again(&mut self) {
-        self.roster.forget();
-        self.read_key_log();
-        self.is_refused = false;
     }
 }
 

@@ -12,7 +12,7 @@ use iris_types::limits::{
     BOX_EARLIER_ROOT_KEYS_MAX, HISTORY_RECIPIENTS_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, PAGE_ITEMS_MAX,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{KeyEventNumber, UserId};
+use iris_types::{GroupChange, KeyEventNumber, Policy, UserId};
 
 use super::follow::begins_epoch;
 use super::halt::{Halt, Step};
@@ -89,10 +89,23 @@ impl Conversation {
                 users.insert(user.clone());
             }
         }
-        self.widen_trust(next, &users, from);
         let has_users = !users.is_empty();
+        if has_users && !roster.policy.allows(Policy::OPEN_HISTORY) {
+            return Err(self.open_history_at_server(w, roster));
+        }
+        self.widen_trust(next, &users, from);
         self.begin_handover(w, users, from)?;
         Ok(has_users)
+    }
+
+    /// Has the server change the policy, which all members see. That comes before the handover, because this device may be lost
+    /// after it, and nothing would then show that earlier keys were given.
+    fn open_history_at_server(&mut self, w: &mut Work<'_>, roster: &Roster) -> Halt {
+        if self.record.opens_history != Some(true) {
+            self.change().opens_history = Some(true);
+        }
+        let change = GroupChange::SetPolicy(roster.policy.with(Policy::OPEN_HISTORY));
+        self.change_group(w, Asked::OpenHistory, change)
     }
 
     /// Lets the admissions from before a restore allow what this device's own user now gives.

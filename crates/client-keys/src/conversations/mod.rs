@@ -1,12 +1,12 @@
 //! The keys of conversations: key logs, MLS groups and messages. `docs/reference/e2ee.md` has the rules, under "A client's rules".
 //!
 //! Each conversation has one function, `Conversation::step`, that does all that is possible now and returns why it has
-//! halted. Answers only record facts and make the conversation due. `schedule.rs` runs the steps.
+//! halted. Answers only record facts and make the conversation due. `step.rs` has that function, and `schedule.rs` runs it.
 //!
 //! - `state.rs`, `state/`, `epoch.rs`, `stored.rs`, `fields.rs`: the state of a conversation, and its stored form.
 //! - `tag.rs`, `halt.rs`: the purposes of requests, and the reasons to halt.
 //! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
-//! - `readers.rs`: the admitted users, compared with those whom the application shows.
+//! - `roster.rs`, `readers.rs`, `state_query.rs`: the admitted users, compared with those whom the server and the application show.
 //! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `floors.rs`, `agree.rs`: the rights of a new identity over earlier messages.
 //! - `open_group.rs`, `handover.rs`: colleagues join by themselves, and members get a group's whole history.
@@ -50,10 +50,13 @@ mod receive;
 mod repeats;
 mod resets;
 mod returned;
+mod roster;
 mod schedule;
 mod send;
 mod share;
 mod state;
+mod state_query;
+mod step;
 mod stored;
 mod tag;
 mod take_back;

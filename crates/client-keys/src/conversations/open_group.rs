@@ -10,10 +10,7 @@ use iris_e2ee::{Admission, Admissions};
 use iris_types::limits::{
     ADMISSION_TURN_MS, ADMISSION_YIELD_MS, ASKERS_GATHER_MS, ASKERS_PER_RE_KEY_MAX, ENTRY_WAIT_MS,
 };
-use iris_types::request::Request;
-use iris_types::{
-    Change, ChangeGroup, ErrorCode, GroupChange, KeyEventNumber, MessageId, Seq, UserId, everybody,
-};
+use iris_types::{Change, ErrorCode, GroupChange, KeyEventNumber, Seq, UserId, everybody};
 
 use super::halt::{Halt, Step};
 use super::state::opening::{AdmissionTurn, EntryWait, Opening, has_marker, open_from};
@@ -43,7 +40,7 @@ impl Conversation {
     /// Returns `true` if the group is open, and this user has not closed it. That outdates an earlier choice of a closed history,
     /// such as that of a creator whose device was offline while another one opened the group.
     pub(super) fn stays_open(&self, roster: &Roster) -> bool {
-        roster.is_open && self.open_from().is_some() && self.opening.wish != Some(false)
+        roster.policy.is_open() && self.open_from().is_some() && self.opening.wish != Some(false)
     }
 
     /// Returns `true` while this user opens the group. The marker is signed before the server is asked, so that a device that is
@@ -78,11 +75,12 @@ impl Conversation {
             // A marker that does not count is first dropped, so that the new one has the rights of its signer.
             Some(true) if !has_marker(current) => !self.has_own_floor(w),
             // So is one that has outlived a closing, because only a new one ends the wish of the device that has closed the group.
-            Some(true) if !roster.is_open => false,
+            Some(true) if !roster.policy.is_open() => false,
             Some(false) => false,
             Some(true) | None => self.open_from().is_some(),
         };
-        if is_wanted && (roster.is_open || self.is_opening(w, roster)) && next.history_from.is_some() {
+        if is_wanted && (roster.policy.is_open() || self.is_opening(w, roster)) && next.history_from.is_some()
+        {
             next.users.entry(everybody()).or_default();
         }
         let admitted = next.users.len();
@@ -268,7 +266,7 @@ impl Conversation {
     /// Returns the askers whom this device may let in now, each with the `seq` of the request.
     fn askers_to_let_in<'a>(&'a self, roster: &'a Roster) -> impl Iterator<Item = (&'a UserId, &'a Seq)> {
         let may_act = self.opening.unstored.turn == AdmissionTurn::Mine
-            && roster.is_open
+            && roster.policy.is_open()
             && self.opening.wish != Some(false)
             && self.proven_open_from().is_some();
         roster
@@ -279,7 +277,7 @@ impl Conversation {
 
     /// Admits the next askers as invited, once the earlier ones are added.
     pub(super) fn admit_askers(&mut self, w: &mut Work<'_>, next: &mut Admissions, roster: &Roster) -> Step {
-        if self.opening.unstored.turn == AdmissionTurn::Mine && roster.is_open {
+        if self.opening.unstored.turn == AdmissionTurn::Mine && roster.policy.is_open() {
             self.complete_floors(w)?;
         }
         if self.askers_to_let_in(roster).any(|(user, _)| self.admission_of(user).is_some())
@@ -312,11 +310,11 @@ impl Conversation {
             return Err(self.follow(w).err().unwrap_or_else(|| w.next_turn()));
         }
         for (user, asked) in admitted {
-            let id = MessageId::from_parts(w.cx.time, std::array::from_fn(|_| w.jitter.u8(..)));
-            let change =
-                ChangeGroup { id, group: self.id, change: GroupChange::LetIn { user: user.clone(), asked } };
-            w.cx.requests
-                .ask(Tag::Conversation(self.id, Asked::LetIn(user.clone())), Request::ChangeGroup(change));
+            self.change_group(
+                w,
+                Asked::LetIn(user.clone()),
+                GroupChange::LetIn { user: user.clone(), asked },
+            );
             self.opening.unstored.adding.insert(user);
         }
         Err(Halt::Server)

@@ -11,7 +11,7 @@ use iris_types::limits::{
     SMALL_CONVERSATION_USERS_MAX, WELCOME_WAIT_MS,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, Timestamp, UserId};
+use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Policy, Target, Timestamp, UserId};
 
 use super::apply::{knows, lists_of};
 use super::halt::{Halt, Step};
@@ -257,7 +257,7 @@ impl Conversation {
         let oldest = own.into_iter().chain(next.history_from).fold(number, KeyEventNumber::min);
         let is_wanted = self.record.opens_history.unwrap_or(next.history_from.is_some() || old.is_none())
             || self.stays_open(roster);
-        let is_open = is_wanted && roster.has_open_history || self.is_opening(w, roster);
+        let is_open = is_wanted && roster.policy.allows(Policy::OPEN_HISTORY) || self.is_opening(w, roster);
         let history_from = is_open.then_some(oldest);
         let is_user = |user: &&UserId| !is_marker(user);
         let mut has_changed = history_from.is_some() != next.history_from.is_some()

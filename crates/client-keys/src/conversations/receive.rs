@@ -17,7 +17,8 @@ use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::held::{Arrival, HeldInbox, Patience};
 use super::marks::mark_kept;
-use super::state::{Conversation, Record, Work};
+use super::state::record::Record;
+use super::state::{Conversation, Work};
 use super::take_back::has_statement;
 use crate::{Alarm, EncryptionStatus, Keys, Outputs, Turn};
 

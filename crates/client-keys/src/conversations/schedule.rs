@@ -8,7 +8,8 @@ use iris_types::{ConversationId, ErrorCode, Monotonic, Refusal, Target, UserId};
 use super::halt::{Halt, Step};
 use super::state::epoch::Epoch;
 use super::state::roster::Roster;
-use super::state::{Conversation, Progress, Work};
+use super::state::{Conversation, Work};
+use super::step::Progress;
 use super::tag::{Asked, Tag};
 use crate::users::Change;
 use crate::{EncryptionStatus, Keys, Turn, WaitReason};
@@ -307,6 +308,9 @@ impl Conversation {
                 self.past.unstored.walk.take_page(after, page.events);
             }
             (Asked::LetIn(user), answer) => self.asker_added(&user, answer.err().map(|refusal| refusal.code)),
+            (Asked::OpenHistory, Ok(_)) => self.read_again(),
+            // The refusal has corrected the device's clock, so the next attempt has a better id.
+            (Asked::OpenHistory, Err(refusal)) if refusal.code == ErrorCode::IdInFuture => {}
             (Asked::Askers(round), Ok(Answer::Roster(page))) => self.roster.take_askers(round, page),
             (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
                 self.reading
@@ -335,8 +339,10 @@ impl Conversation {
                 self.title = Some(group.title);
             }
             (asked, answer) => {
-                self.reading.is_refused |=
-                    !matches!(asked, Asked::Roster(_) | Asked::Group(_) | Asked::Askers(_));
+                self.reading.is_refused |= !matches!(
+                    asked,
+                    Asked::Roster(_) | Asked::Group(_) | Asked::Askers(_) | Asked::OpenHistory
+                );
                 self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into()));
             }
         }

@@ -8,7 +8,9 @@ use iris_client_base::{Draft, MessageNumber, Outcome, StoreOperation, UnsentMess
 use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Target, Timestamp, UserId};
+use iris_types::{
+    Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp, UserId,
+};
 
 use super::ciphertext::{CIPHERTEXTS, Ciphertext, Origin};
 use super::fields::{encode, put};
@@ -255,6 +257,23 @@ impl Keys {
         }
     }
 
+    /// Returns the notice for a message that the server has committed at `seq`, unless all members have a box for a user key.
+    /// It needs the ciphertext, which [`Self::settled`] deletes.
+    #[must_use]
+    pub fn reach(&self, unsent: &UnsentMessage, seq: Seq, me: &UserId) -> Option<KeysEvent> {
+        let ciphertext = self.conversations.ciphertexts.get(&unsent.number);
+        // The original has had the notice for its own bytes, and a copy knows an earlier reach only.
+        if ciphertext.is_some_and(|it| it.origin == Origin::Copied) {
+            return None;
+        }
+        let state = self.conversations.all.get(&unsent.to.conversation(me))?;
+        let named = ciphertext.filter(|it| seq > it.after).and_then(|it| it.body.key_event());
+        // The server refuses bytes whose key epoch has ended, so the committed ones are then those of a copy.
+        let has_ended = |own: &_| state.record.epoch > *own && state.record.followed_after < seq;
+        let named_by_own = ciphertext.and_then(|it| it.body.key_event()).filter(|own| !has_ended(own));
+        state.boxes.notice(unsent.number, &unsent.to, named, named_by_own)
+    }
+
     /// Deletes the ciphertext of a message that has its final result. `is_last` is `true` if no other message waits in its
     /// conversation. Returns the body for the local database.
     pub fn settled(
@@ -266,23 +285,9 @@ impl Keys {
         outputs: &mut Outputs,
     ) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None, outputs);
-        // The original has had the notice for its own bytes, and a copy knows an earlier reach only.
-        let is_copied = ciphertext.as_ref().is_some_and(|it| it.origin == Origin::Copied);
-        let named_by_own = ciphertext.as_ref().and_then(|it| it.body.key_event());
         ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         let keys = &mut self.conversations;
         let conversation = unsent.to.conversation(me);
-        let named = ciphertext.as_ref().and_then(|it| it.body.key_event());
-        if let Outcome::Sent { seq, .. } = outcome
-            && !is_copied
-            && let Some(state) = keys.all.get(&conversation)
-        {
-            // The server refuses bytes whose key epoch has ended, so the committed ones are then those of a copy.
-            let has_ended = |own: &_| state.record.epoch > *own && state.record.followed_after < seq;
-            let named_by_own = named_by_own.filter(|own| !has_ended(own));
-            let reach = state.boxes.notice(unsent.number, &unsent.to, named, named_by_own);
-            reach.into_iter().for_each(|reach| outputs.event(reach));
-        }
         ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
         keys.refused_in_queue.retain(|number| *number != unsent.number);
         if matches!(outcome, Outcome::Failed(_)) {

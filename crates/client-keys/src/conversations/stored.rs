@@ -32,10 +32,12 @@ use super::state::known_users::{KnownUser, KnownUsers};
 use super::state::opening::Opening;
 use super::state::past::Past;
 use super::state::readers::{Readers, Removal};
+use super::state::record::{OpenRequest, Record};
 use super::state::resets::Resets;
 use super::state::signers::Signers;
+use super::state::trusted::Trusted;
 use super::state::writing::OwnKeyEvent;
-use super::state::{Conversation, OpenRequest, Record, Trusted, Unsaved};
+use super::state::{Conversation, Unsaved};
 use crate::context::Context;
 
 impl Conversation {

@@ -86,8 +86,8 @@ pub const ASKERS_GATHER_MS: u64 = 300;
 pub const ADMISSION_TURN_MS: u64 = 1_000;
 /// Time for which a device leaves an admission to another one that has just made a key event.
 pub const ADMISSION_YIELD_MS: u64 = 5_000;
-/// Number of refusals after which a device gives up opening a group, because other key events keep coming first.
-pub const OPENING_REFUSALS_MAX: u32 = 8;
+/// Number of times that a device repeats the opening of a group because another key event has come first.
+pub const OPENING_REPEATS_MAX: u32 = 8;
 /// Time for which a user who has just been let in waits for the key event with the history, instead of asking for keys.
 pub const ENTRY_WAIT_MS: u64 = 30_000;
 /// Maximum number of users who get history boxes in one key event. Their boxes have at most 800 KB.

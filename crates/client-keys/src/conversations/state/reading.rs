@@ -151,8 +151,8 @@ pub(crate) struct Grants {
     pub(crate) signed: BTreeSet<KeyEventNumber>,
     /// Those of them that no floor withholds.
     pub(crate) granted: BTreeSet<KeyEventNumber>,
-    /// Those of them whose own admissions grant them.
-    pub(crate) at_once: BTreeSet<KeyEventNumber>,
+    /// Those of them that the admissions of that same key epoch grant.
+    pub(crate) by_own_admissions: BTreeSet<KeyEventNumber>,
 }
 
 impl GrantCheck {

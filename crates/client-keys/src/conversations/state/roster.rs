@@ -10,8 +10,7 @@ use iris_types::{GroupSummary, Policy, Role, RosterPage, Seq, UserId};
 pub(crate) struct Roster {
     /// `true` for members, `false` for invited users.
     pub(crate) users: BTreeMap<UserId, bool>,
-    pub(crate) has_open_history: bool,
-    pub(crate) is_open: bool,
+    pub(crate) policy: Policy,
     /// `true` if this device's user is an admin.
     pub(crate) is_admin: bool,
     /// The first of the invited users of an open group who have asked to join, each with the `seq` of the request.
@@ -60,8 +59,7 @@ impl RosterState {
         if round == self.round {
             self.has_policy = true;
             self.lacks_askers = group.policy.is_open() && group.invited > 0;
-            self.roster.has_open_history = group.policy.allows(Policy::OPEN_HISTORY);
-            self.roster.is_open = group.policy.is_open();
+            self.roster.policy = group.policy;
             self.roster.is_admin = group.role >= Some(Role::Admin);
         }
     }
