@@ -78,6 +78,14 @@ impl UserKeys {
         }
     }
 
+    /// Treats the one-time prekeys as used up. The signed ones stay, so that devices can be added while they are offline.
+    pub fn use_up_one_time_prekeys(&mut self) {
+        for prekeys in &mut self.devices {
+            // No cell gets as far as this generation.
+            prekeys.generation = u16::MAX;
+        }
+    }
+
     /// Adapts the counters of a user who comes from a cell of generation `old` to this cell's generation `new`, and returns
     /// the event that stores them. Prekeys that were used up there by a restore stay used up.
     ///

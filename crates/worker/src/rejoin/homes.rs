@@ -257,7 +257,7 @@ fn replace_rows(
         if table == Table::Users && key == rows::keys_key(user) {
             // This cell may have given them out before its restore.
             let mut keys = UserKeys::decode(value).map_err(|_| RejoinError::Nonsense(cell))?;
-            keys.withdraw_prekeys();
+            keys.use_up_one_time_prekeys();
             value = keys.encode();
         }
         if table == Table::Users && key == rows::account_key(user) {

@@ -19,7 +19,7 @@ use super::directory::invitation;
 use super::homes::rows_of;
 use super::regions::{DELAY_MS, Regions};
 use super::{change, group, pair};
-use crate::user_keys::{read_backup, set_up, shown};
+use crate::user_keys::{claim, read_backup, set_up, shown};
 use crate::world::{World, message, refused, sent, session, small, to_group, user};
 
 /// The way from a restored cell to the others. It calls `meanwhile` before each question.
@@ -279,6 +279,14 @@ fn after_a_move() -> (Regions, String, MemoryEngine) {
 fn assert_has_keys_and_chat(regions: &mut Regions, name: &str) {
     assert_eq!(shown(regions.ask(name, read_backup())), "root");
     assert_eq!(regions.home(name).list(name, 10).len(), 1);
+}
+
+#[test]
+fn fetched_user_can_be_added_by_the_signed_prekey_only() {
+    let (mut regions, bert, backup) = after_a_move();
+    assert_eq!(regions.restore(0, backup).fetched_users, 1);
+    let carl = regions.user_in(1, "carl");
+    assert_eq!(shown(regions.ask(&carl, claim(&bert))), "signed");
 }
 
 #[test]
