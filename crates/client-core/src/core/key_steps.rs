@@ -136,7 +136,9 @@ impl ClientCore {
                 }
             }
             Readiness::Refused(refusal) => {
-                waiting().into_iter().for_each(|number| self.take_back_or_fail(number, *refusal, now))
+                waiting().into_iter().for_each(|number| self.take_back_or_fail(number, *refusal, now));
+                // A message that is encrypted already may be committed, so only the server's answer to it can settle it.
+                self.outbox.keys_ready(to);
             }
         }
     }

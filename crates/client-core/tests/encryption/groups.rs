@@ -5,7 +5,7 @@ use iris_e2ee::{EpochHeader, Slot};
 use iris_types::limits::KEY_EVENT_PART_BYTES;
 use iris_types::{ConversationId, ErrorCode, GroupChange, Policy};
 
-use super::account::{add, at_each_store};
+use super::account::{add, at_each_store, stored};
 use super::chat::*;
 use crate::world::{World, user};
 
@@ -111,6 +111,32 @@ fn admission_is_signed_before_the_change_and_withdrawn_after_a_crash_without_it(
         assert_quiet(&world);
         world.devices[0].deaths
     });
+}
+
+#[test]
+fn ciphertext_that_has_waited_for_an_approval_fails_if_its_author_has_left() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, 0, "laptop");
+    let (group, target) = create_group(&mut world, 1, Policy::ADMINS_ADD, &["alice"]);
+    say(&mut world, 0, &target, "one");
+    world.devices[0].holds_requests = true;
+    say(&mut world, 0, &target, "two");
+    assert!(stored(&world, 0, "c/outbox/2").is_some());
+    world.turn_off(0);
+    world.carry_out(laptop, EncryptionQuery::ResetIdentity);
+    world.calm();
+    change(&mut world, laptop, group, GroupChange::Leave);
+
+    // The ciphertext leaves only after the sync, which shows that the device is no longer approved.
+    world.devices[0].holds_requests = false;
+    world.restart(0);
+    world.calm();
+    assert_eq!(world.devices[0].ids_unsent().len(), 1);
+    world.carry_out(0, EncryptionQuery::RequestApproval);
+    world.approve(laptop, 0);
+    world.calm();
+    let (_, outcome) = world.devices[0].outcomes().pop().unwrap();
+    assert_eq!(outcome, Outcome::Failed(ErrorCode::NotMember.into()));
 }
 
 #[test]

@@ -324,6 +324,13 @@ fn group_shows_an_open_history_before_any_of_it_is_handed_over() {
 }
 
 #[test]
+fn group_shows_an_open_history_before_its_admissions_have_one() {
+    let (mut world, group, _) = closed_group();
+    sign_marker(&mut world, group);
+    assert!(world.server.groups[&group].policy.allows(Policy::OPEN_HISTORY));
+}
+
+#[test]
 fn shared_history_skips_a_member_who_has_started_over() {
     let (mut world, group, target) = closed_group();
     let new = start_over(&mut world, BOB);

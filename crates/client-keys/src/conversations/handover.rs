@@ -90,22 +90,25 @@ impl Conversation {
             }
         }
         let has_users = !users.is_empty();
-        if has_users && !roster.policy.allows(Policy::OPEN_HISTORY) {
-            return Err(self.open_history_at_server(w, roster));
+        if has_users {
+            self.open_history_at_server(w, roster)?;
         }
         self.widen_trust(next, &users, from);
         self.begin_handover(w, users, from)?;
         Ok(has_users)
     }
 
-    /// Has the server change the policy, which all members see. That comes before the handover, because this device may be lost
-    /// after it, and nothing would then show that earlier keys were given.
-    fn open_history_at_server(&mut self, w: &mut Work<'_>, roster: &Roster) -> Halt {
+    /// Halts until the server has opened the history, which all members see. That comes before the key event that opens or shares
+    /// it, because this device may be lost afterwards, and nothing would then show what it has given.
+    pub(super) fn open_history_at_server(&mut self, w: &mut Work<'_>, roster: &Roster) -> Step {
+        if roster.policy.allows(Policy::OPEN_HISTORY) {
+            return Ok(());
+        }
         if self.record.opens_history != Some(true) {
             self.change().opens_history = Some(true);
         }
         let change = GroupChange::SetPolicy(roster.policy.with(Policy::OPEN_HISTORY));
-        self.change_group(w, Asked::OpenHistory, change)
+        Err(self.change_group(w, Asked::OpenHistory, change))
     }
 
     /// Lets the admissions from before a restore allow what this device's own user now gives.

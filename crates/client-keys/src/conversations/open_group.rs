@@ -55,8 +55,8 @@ impl Conversation {
             .any(|query| matches!(query, GroupQuery::Share { opens: true } | GroupQuery::Open))
     }
 
-    /// Halts until the floors show if this user may open the group. The opening follows an own closing once that is signed,
-    /// and signs the marker again if another device has dropped it.
+    /// Halts until the floors show if this user may open the group, and its history is open. The opening follows an own closing
+    /// once that is signed, and signs the marker again if another device has dropped it.
     pub(super) fn prepare_opening(&mut self, w: &mut Work<'_>, roster: &Roster) -> Step {
         if !roster.is_admin || !self.has_query_to_open() {
             return Ok(());
@@ -65,7 +65,11 @@ impl Conversation {
         if is_held && self.opening.wish != Some(true) && !self.admissions.as_ref().is_some_and(has_marker) {
             self.change_opening().wish = Some(true);
         }
-        self.complete_floors(w)
+        self.complete_floors(w)?;
+        if is_held && !self.has_own_floor(w) {
+            self.open_history_at_server(w, roster)?;
+        }
+        Ok(())
     }
 
     /// Puts the marker into the next admissions if the group is to be open. Returns `true` if that differs from the current ones.

@@ -206,6 +206,9 @@ impl Conversation {
             {
                 self.opening.unstored.has_waiting_sends |= self.has_sends;
                 refusal = Err(Halt::Waits(WaitReason::NotAdmitted));
+            } else if self.has_sends {
+                // Otherwise those that are encrypted already would wait for the same refusal again and again.
+                self.set_asking(false);
             }
             self.answer_state(w, &Roster::default());
             self.give_up(w);

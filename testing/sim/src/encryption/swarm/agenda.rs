@@ -60,10 +60,14 @@ impl Agenda {
 impl World {
     /// Lets the traffic go on until the agenda ends. Returns the losses of its restore, if it had one.
     pub(super) fn follow(&mut self, mut agenda: Agenda) -> Option<Restore> {
-        let began_at = self.now;
+        let mut began_at = self.now;
         while let Some((at, switch)) = agenda.events.pop_first().filter(|(at, _)| *at < agenda.end_ms) {
             self.pass(began_at + at);
-            match self.take_step(switch, &mut agenda) {
+            let step_at = self.now;
+            let progress = self.take_step(switch, &mut agenda);
+            // A rejoin takes long, and must not use up the time of the later events.
+            began_at += self.now - step_at;
+            match progress {
                 Progress::Done => _ = self.encryption.acted.insert(switch),
                 Progress::Later(ms) => _ = agenda.events.insert((at + ms, switch)),
             }
