@@ -72,8 +72,8 @@ pub(crate) struct Server {
     pub(crate) counters: ServerCounters,
     /// Cells whose members do not start, because they wait for a restore.
     lost_cells: BTreeSet<CellId>,
-    /// Cells that have served a vnode. The others have no data that could be backed up.
-    pub(crate) begun_cells: BTreeSet<CellId>,
+    /// The vnodes that members have served at some time.
+    begun_vnodes: BTreeSet<(CellId, VnodeId)>,
     /// `true` once a cell has been restored.
     follows_marks: bool,
     pub(crate) records: records::Records,
@@ -172,7 +172,7 @@ impl Server {
             cut_until: BTreeMap::new(),
             counters: ServerCounters::default(),
             lost_cells: BTreeSet::new(),
-            begun_cells: BTreeSet::new(),
+            begun_vnodes: BTreeSet::new(),
             follows_marks: false,
             records: records::Records::default(),
         }

@@ -1,6 +1,6 @@
 //! The records that a server keeps beside its backups, and the part of a restore that applies them.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use iris_types::{CellId, UserId};
@@ -83,7 +83,18 @@ impl World {
                 (u32::MAX, false)
             }
         });
+        // The server applies a record only if its user is at home in the cell that has made it. The manual names that limit for users who have moved, and the
+        // swarm leaves it out: it lets the moves in the backup end, and then gives all records to all cells.
         let to_repeat = &mut self.server.records.to_repeat;
+        if self.options.cells > 1 {
+            for user in BTreeSet::from_iter(records.iter().map(|record| &record.user)) {
+                to_repeat.push_back((
+                    CellId(0),
+                    user.clone(),
+                    AdminCommand::Home { user: user.clone(), order: None },
+                ));
+            }
+        }
         // The cells that are not the user's home ignore a record.
         for cell in (0..self.options.cells).map(CellId) {
             for record in &records {
@@ -112,7 +123,16 @@ impl World {
     pub(super) fn record_answered(&mut self, id: AdminId, answer: &AdminAnswer) {
         let records = &mut self.server.records;
         let is_awaited = records.asked.take_if(|(asked, _)| *asked == id).is_some();
-        if is_awaited && !matches!(answer, AdminAnswer::Refused(_)) {
+        let is_done = match answer {
+            AdminAnswer::Home(status) => status.moving_to.is_none(),
+            AdminAnswer::Refused(_) => false,
+            AdminAnswer::Done
+            | AdminAnswer::Devices(_)
+            | AdminAnswer::Account(_)
+            | AdminAnswer::Groups { .. }
+            | AdminAnswer::Sent { .. } => true,
+        };
+        if is_awaited && is_done {
             records.to_repeat.pop_front();
             self.repeat_next_record();
         }

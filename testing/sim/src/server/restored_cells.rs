@@ -24,6 +24,11 @@ struct SimulatedLink<'a> {
 }
 
 impl World {
+    /// Returns `true` once the first start of all cells is complete. An operator makes no backup before that.
+    pub(crate) fn have_cells_begun(&self) -> bool {
+        self.server.begun_vnodes.len() == usize::from(self.options.cells) * self.server.vnodes.get() as usize
+    }
+
     /// Returns a copy of a cell's disk as a crash would leave it now.
     pub(crate) fn copy_disk(&mut self, cell: CellId) -> SimDisk {
         let copy = self.storage_of(cell).disk.copy();

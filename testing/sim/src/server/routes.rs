@@ -41,7 +41,7 @@ impl World {
         if let Some(member) = self.server.member(worker) {
             member.served = served.clone();
             let cell = member.cell;
-            self.server.begun_cells.extend((!served.is_empty()).then_some(cell));
+            self.server.begun_vnodes.extend(served.iter().map(|(vnode, _)| (cell, *vnode)));
             self.recorder.note(|| format!("worker {worker} serves {served:?}"));
             self.send_to_edge(worker, ToEdge::Serving(served));
         }

@@ -186,7 +186,7 @@ impl World {
     }
 
     fn back_up_or_restore(&mut self, agenda: &mut Agenda) -> Progress {
-        if self.options.cells > 1 && self.server.begun_cells.len() < usize::from(self.options.cells) {
+        if self.options.cells > 1 && !self.have_cells_begun() {
             return Progress::Later(RETRY_MS);
         }
         // A disk with a planned fault cannot be copied or replaced. Later faults come as planned.
