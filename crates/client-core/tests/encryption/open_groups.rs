@@ -364,6 +364,35 @@ fn pretended_restore_does_not_open_a_closed_group_again() {
 }
 
 #[test]
+fn group_whose_marker_a_restore_has_cost_is_closed_and_can_be_opened_again() {
+    let (mut world, group, target) = open_group();
+    change(&mut world, ALICE, group, GroupChange::SetOpen(false));
+    say(&mut world, ALICE, &target, "three");
+    world.calm();
+    let backup = world.server.clone();
+    change(&mut world, ALICE, group, GroupChange::Add(user("carol")));
+    say(&mut world, BOB, &target, "lost");
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.calm();
+    change(&mut world, ALICE, group, GroupChange::SetOpen(true));
+
+    // Bob's device has seen the closing, and cannot tell the new opening from a replayed one.
+    world.restart(BOB);
+    world.calm();
+    say(&mut world, BOB, &target, "four");
+    assert!(!has_marker(&mut world, group));
+    join(&mut world, CAROL, group);
+    assert!(!world.server.groups[&group].policy.is_open());
+
+    change(&mut world, CAROL, group, GroupChange::Leave);
+    change(&mut world, ALICE, group, GroupChange::SetOpen(true));
+    say(&mut world, BOB, &target, "five");
+    join(&mut world, CAROL, group);
+    assert!(world.server.is_member(group, &user("carol")));
+}
+
+#[test]
 fn closing_ends_the_admission_of_an_asker_whom_the_roster_hides() {
     let (mut world, group, _) = open_group();
     world.turn_off(BOB);

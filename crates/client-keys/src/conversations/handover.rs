@@ -108,7 +108,7 @@ impl Conversation {
             self.change().opens_history = Some(true);
         }
         let change = GroupChange::SetPolicy(roster.policy.with(Policy::OPEN_HISTORY));
-        Err(self.change_group(w, Asked::OpenHistory, change))
+        Err(self.change_group(w, Asked::Policy, change))
     }
 
     /// Lets the admissions from before a restore allow what this device's own user now gives.

@@ -224,7 +224,7 @@ impl Conversation {
             .map(terms)
             .filter(|terms| terms.is_none_or(|it| it.since.is_none()))
             .collect();
-        if waiting.is_empty() || self.open_from().is_none() {
+        if waiting.is_empty() || self.open_from().is_none() && !self.readers.has_seen_leave(&everybody()) {
             self.end_turn();
         } else if waiting.iter().any(Option::is_some) && self.opening.unstored.yielded_at != self.last() {
             self.opening.unstored.yielded_at = self.last();
@@ -304,15 +304,13 @@ impl Conversation {
         let admitted: Vec<(UserId, Seq)> = admitted.map(|(user, asked)| (user.clone(), *asked)).collect();
         if admitted.is_empty() {
             if self.opening.unstored.turn == AdmissionTurn::Mine {
+                self.close_without_marker(w, roster)?;
                 self.end_turn();
             }
             return Ok(());
         }
         // A user who has withdrawn and asked again has lost the first admission, which only the key log shows.
-        if !std::mem::replace(&mut self.roster.is_confirmed, true) {
-            self.read_key_log();
-            return Err(self.follow(w).err().unwrap_or_else(|| w.next_turn()));
-        }
+        self.confirm_roster(w)?;
         for (user, asked) in admitted {
             self.change_group(
                 w,
@@ -322,6 +320,27 @@ impl Conversation {
             self.opening.unstored.adding.insert(user);
         }
         Err(Halt::Server)
+    }
+
+    /// Has the server close a group whose marker was dropped, for example after a restore. It would be listed as open, but let nobody in.
+    fn close_without_marker(&mut self, w: &mut Work<'_>, roster: &Roster) -> Step {
+        let has_lost_marker =
+            self.readers.has_seen_leave(&everybody()) && !self.admissions.as_ref().is_some_and(has_marker);
+        if !has_lost_marker || !roster.is_admin || !roster.policy.is_open() {
+            return Ok(());
+        }
+        // Another admin may just have signed a new one.
+        self.confirm_roster(w)?;
+        Err(self.change_group(w, Asked::Policy, GroupChange::SetOpen(false)))
+    }
+
+    /// Halts until the key log has been read after the roster.
+    fn confirm_roster(&mut self, w: &mut Work<'_>) -> Step {
+        if std::mem::replace(&mut self.roster.is_confirmed, true) {
+            return Ok(());
+        }
+        self.read_key_log();
+        Err(self.follow(w).err().unwrap_or_else(|| w.next_turn()))
     }
 
     /// Processes the answer to the addition of an asker. The next key event waits for all of them.

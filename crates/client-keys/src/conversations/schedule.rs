@@ -311,9 +311,9 @@ impl Conversation {
                 self.past.unstored.walk.take_page(after, page.events);
             }
             (Asked::LetIn(user), answer) => self.asker_added(&user, answer.err().map(|refusal| refusal.code)),
-            (Asked::OpenHistory, Ok(_)) => self.read_again(),
+            (Asked::Policy, Ok(_)) => self.read_again(),
             // The refusal has corrected the device's clock, so the next attempt has a better id.
-            (Asked::OpenHistory, Err(refusal)) if refusal.code == ErrorCode::IdInFuture => {}
+            (Asked::Policy, Err(refusal)) if refusal.code == ErrorCode::IdInFuture => {}
             (Asked::Askers(round), Ok(Answer::Roster(page))) => self.roster.take_askers(round, page),
             (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
                 self.reading
@@ -342,10 +342,8 @@ impl Conversation {
                 self.title = Some(group.title);
             }
             (asked, answer) => {
-                self.reading.is_refused |= !matches!(
-                    asked,
-                    Asked::Roster(_) | Asked::Group(_) | Asked::Askers(_) | Asked::OpenHistory
-                );
+                self.reading.is_refused |=
+                    !matches!(asked, Asked::Roster(_) | Asked::Group(_) | Asked::Askers(_) | Asked::Policy);
                 self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into()));
             }
         }

@@ -39,8 +39,8 @@ pub(crate) enum Asked {
     Askers(u32),
     /// The addition of a user who has asked to join.
     LetIn(UserId),
-    /// The change of the policy that comes before a handover to the present members.
-    OpenHistory,
+    /// A change of the group's policy that the device makes by itself.
+    Policy,
 }
 
 impl requests::Tag {

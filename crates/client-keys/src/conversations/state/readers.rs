@@ -64,7 +64,11 @@ impl Readers {
     /// Returns `true` if the device may have seen the user leave. No later admission is proved to be newer, because a
     /// server can have an admission signed for several numbers.
     pub(crate) fn may_have_left(&self, user: &UserId) -> bool {
-        self.has_forgotten || self.removals.contains_key(user)
+        self.has_forgotten || self.has_seen_leave(user)
+    }
+
+    pub(crate) fn has_seen_leave(&self, user: &UserId) -> bool {
+        self.removals.contains_key(user)
     }
 
     /// Forgets the places of the removals that the key log has not had, because a restored server gives them again. Any
