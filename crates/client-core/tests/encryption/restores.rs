@@ -2,7 +2,7 @@
 
 use iris_client_core::{ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionQuery, NewMessage, Query};
 use iris_protocol::Versions;
-use iris_types::limits::{BOXED_RE_KEY_MS, KEY_WAIT_MS_MAX};
+use iris_types::limits::{BOXED_RE_KEY_MS, JOURNAL_KEPT_MS, KEY_WAIT_MS_MAX};
 use iris_types::{ErrorCode, GroupChange, Policy, Refusal, Role, Target};
 
 use super::account::{add, at_each_store, copy_of};
@@ -430,6 +430,39 @@ fn lost_key_event_raises_no_alarm_before_the_first_sync_has_shown_the_restore() 
     world.server.refuses_syncs = false;
     world.calm();
     assert!(has_noticed_restore(&world, BOB));
+    assert_quiet(&world);
+}
+
+#[test]
+fn message_that_comes_before_the_restored_key_log_is_not_tried_with_the_keys_of_the_lost_one() {
+    let mut world = alice_and_bob(false);
+    say(&mut world, ALICE, &to("bob"), "kept");
+    world.calm();
+    let backup = world.server.clone();
+    world.pass_ms(BOXED_RE_KEY_MS);
+    say(&mut world, ALICE, &to("bob"), "causes a re-key");
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.calm();
+    // These become too old to be repeated, so "one" gets the place of "lost" among the sender keys.
+    world.pass_ms(JOURNAL_KEPT_MS + 1);
+    world.calm();
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "one");
+    say(&mut world, ALICE, &to("bob"), "two");
+    world.calm();
+    world.turn_off(ALICE);
+    world.server.key_log(direct()).is_stalled = true;
+    world.restart(BOB);
+    world.run_for_ms(KEY_WAIT_MS_MAX / 4);
+    world.server.key_log(direct()).is_stalled = false;
+    world.calm();
+    assert_eq!(delivered(&world, BOB), ["kept", "causes a re-key", "lost", "one", "two"]);
+    let is_late =
+        |event: &&ClientEvent| matches!(event, ClientEvent::Encryption(EncryptionEvent::Decrypted { .. }));
+    assert_eq!(world.devices[BOB].events.iter().find(is_late), None);
     assert_quiet(&world);
 }
 

@@ -57,11 +57,14 @@ impl Conversation {
                     || source != Source::Waiting && epoch.may_have_had(message.id)
             };
             match attempt {
-                // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
-                Err(DecryptError::KeyDeleted) if !is_repeated() => {}
-                Err(DecryptError::WrongKey) if source == (Source::Inbox { has_read_log: false }) => {
+                // A restore may have given the number of this key epoch to another.
+                Err(DecryptError::WrongKey | DecryptError::KeyDeleted)
+                    if source == (Source::Inbox { has_read_log: false }) =>
+                {
                     return Ok(Decryption::Withheld);
                 }
+                // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
+                Err(DecryptError::KeyDeleted) if !is_repeated() => {}
                 attempt => return self.conclude(w, message, attempt, keys, source),
             }
         }

@@ -53,6 +53,8 @@ impl Conversation {
                 }
                 Err(Halt::Server)
             }
+            // The key log may bring the sender key, which the next message would delete.
+            Ok(Decryption::NoKey) if !is_history && self.is_following() => Err(Halt::Server),
             result => result,
         };
         // A device that is being set up may be about to approve itself with its recovery key.
