@@ -556,6 +556,7 @@ confirm-opening = Dann können alle in der Organisation alles lesen, auch frühe
 opening-announcement = Ich habe diese Gruppe geöffnet. Alle in der Organisation können beitreten und alle Nachrichten lesen.
 change-asked = {part-by} um Einlass gebeten
 change-opened = {part-by} die Einstellungen geändert: Die Gruppe ist für alle offen
+change-history-open = {part-by} die Einstellungen geändert: Neue Mitglieder sehen ältere Nachrichten
 pins-title = Angeheftete Nachrichten
 no-pins = Hier ist keine Nachricht angeheftet.
 pins-fetching = Ältere angeheftete Nachrichten werden geladen. Versuche /pins gleich noch einmal.

@@ -459,6 +459,7 @@ confirm-opening = Every colleague, and whoever can make accounts, could then rea
 opening-announcement = I have opened this group. Every colleague can join it and read all its messages.
 change-asked = {part-by} asked to join
 change-opened = {part-by} changed what the group allows: it is open to all colleagues
+change-history-open = {part-by} changed what the group allows: new members see older messages
 pins-title = Pinned messages
 no-pins = No message is pinned here.
 pins-fetching = Older pinned messages are being fetched. Try /pins again in a moment.

@@ -269,6 +269,10 @@ impl ClientCore {
             // The results of queued messages may have been among the expired entries. So `expired` behind the gap may be the
             // result of a second copy of a committed message, and must not settle it.
             self.outbox.repeat_queued(&mut self.outputs);
+            // So may the entries of lost messages that a copy of this device has repeated.
+            for lost in self.journal.oldest_losses() {
+                self.queries.look_up(lost);
+            }
         }
         for entry in &own {
             self.own_entry(entry, now);
@@ -315,6 +319,9 @@ impl ClientCore {
     }
 
     pub(super) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
+        if let Answer::HistoryPage(page) = &answer {
+            self.journal_work().end_losses_in(page);
+        }
         let answer = match answer {
             Answer::HistoryPage(page) if self.is_fetch(query) => return self.fetched(query, Ok(page)),
             Answer::HistoryPage(mut page) if self.queries.history_read(query).is_some() => {

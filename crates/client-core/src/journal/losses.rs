@@ -7,11 +7,13 @@ use iris_client_base::StoredKeys;
 use iris_client_keys::Keys;
 use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
+use iris_types::request::HistoryPage;
 use iris_types::{Body, BodyKind, ConversationId, Durability, ErrorCode, MessageId, Target, Timestamp};
 
 use super::Work;
 use super::lost_message::{LossCause, LostMessage};
 use super::{Journal, stored};
+use crate::outbox::InDoubt;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
     ClientEvent, Content, ContentError, Draft, Failure, MessageName, MessageNumber, Outcome, StoreOperation,
@@ -119,6 +121,20 @@ impl Journal {
         messages.chain(members).collect()
     }
 
+    /// Returns the oldest loss of each conversation. A search for it also passes the repetitions of the later ones.
+    pub(crate) fn oldest_losses(&self) -> Vec<InDoubt> {
+        let mut seen = BTreeSet::new();
+        let mut oldest = Vec::new();
+        for LostMessage { number, to, id, body, .. } in self.lost.all.values() {
+            if let Some(body) = body
+                && seen.insert(to.clone())
+            {
+                oldest.push(InDoubt { number: *number, id: *id, with: to.clone(), body: body.clone() });
+            }
+        }
+        oldest
+    }
+
     pub(crate) fn lost_message(&self, number: MessageNumber) -> Option<&LostMessage> {
         self.lost.all.get(&number)
     }
@@ -146,6 +162,14 @@ impl Work<'_> {
         let number = self.journal.lost.messages().find(is_back).map(|lost| lost.number);
         if let Some(number) = number {
             self.discard_lost(number);
+        }
+    }
+
+    /// Forgets the lost messages that a page of the history has.
+    pub(crate) fn end_losses_in(&mut self, page: &HistoryPage) {
+        let me = self.me;
+        for entry in page.entries.iter().filter(|entry| entry.from == *me) {
+            self.own_message_back(page.conversation, entry.id, entry.sent_at);
         }
     }
 

@@ -138,6 +138,23 @@ fn loss_ends_when_its_message_is_back_in_the_history() {
 }
 
 #[test]
+fn loss_ends_if_a_gap_hides_that_a_copy_has_sent_its_message() {
+    let mut world = world_with_loss();
+    let id = Some(lost(&world, ALICE)[0].id);
+    let original = world.devices[ALICE].database.clone();
+    world.send(ALICE, NewMessage { id, ..message("bob", "secret") });
+    world.calm();
+    let last = world.server.last(&user("alice"));
+    world.server.trimmed_to.insert(user("alice"), last.0);
+    world.devices[ALICE].database = original;
+    world.restart(ALICE);
+    assert_eq!(lost(&world, ALICE).len(), 1);
+    world.calm();
+    assert!(world.devices[ALICE].events.iter().any(|it| matches!(it, ClientEvent::Gap { .. })));
+    assert_eq!(lost(&world, ALICE), []);
+}
+
+#[test]
 fn message_is_not_repeated_for_a_new_identity_but_can_be_sent_again() {
     let mut world = world_with_loss();
     assert_eq!(world.server.history_of(&user("alice"), &user("bob")).len(), 1);

@@ -1,8 +1,8 @@
 //! Describes items of the timeline in one line.
 
 use iris_client::{BodyKind, FileInfo, HookChange, Item, ItemKind, MessageItem, Reference, UserId};
-use iris_types::Change;
 use iris_types::hook::NOTICE_AUTHOR;
+use iris_types::{Change, Policy};
 
 use super::calendar::duration;
 use crate::encryption::without_text;
@@ -97,6 +97,9 @@ fn describe_change(change: &Change, by: &UserId, me: &UserId) -> String {
             t!("change-role", by = by, own = own, user = user, is_me = user == me, role = role.name())
         }
         Change::Policy(policy) if policy.is_open() => t!("change-opened", by = by, own = own),
+        Change::Policy(policy) if policy.allows(Policy::OPEN_HISTORY) => {
+            t!("change-history-open", by = by, own = own)
+        }
         Change::Policy(_) => t!("change-policy", by = by, own = own),
     }
 }

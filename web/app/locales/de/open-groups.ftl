@@ -49,6 +49,10 @@ change-policy-open = { $by ->
         [me] Du hast
        *[other] { $who } hat
     } die Einstellungen geändert: Die Gruppe ist für alle offen
+change-policy-history = { $by ->
+        [me] Du hast
+       *[other] { $who } hat
+    } die Einstellungen geändert: Neue Mitglieder sehen ältere Nachrichten
 default-group-title = Eine Gruppe für alle
 default-group-offer = Mit einer Gruppe für alle beginnt niemand mit einer leeren Liste.
 default-group-create = Erstellen

@@ -49,6 +49,10 @@ change-policy-open = { $by ->
         [me] You
        *[other] { $who }
     } changed the settings: the group is open to all colleagues
+change-policy-history = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the settings: new members see older messages
 default-group-title = A group for everybody
 default-group-offer = With a group for everybody, no new colleague starts with an empty list.
 default-group-create = Create it

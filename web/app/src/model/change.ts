@@ -30,7 +30,8 @@ export function changeText(change: Change | Extract<Item, { type: 'change' }>, b
     case 'role':
       return t('change-role', { ...about(change.user), role: t('group-role', { role: change.role }) });
     case 'policy':
-      return t(change.open ? 'change-policy-open' : 'change-policy', actor);
+      if (change.open) return t('change-policy-open', actor);
+      return t(change.policy.includes('open_history') ? 'change-policy-history' : 'change-policy', actor);
     default:
       return t('change-other', actor);
   }
