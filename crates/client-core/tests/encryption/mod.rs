@@ -24,6 +24,7 @@ mod hidden_removals;
 mod hostile;
 mod invitations;
 mod journal;
+mod lost_key_events;
 mod missing_keys;
 mod old_releases;
 mod open_groups;

@@ -15,7 +15,8 @@ impl Conversation {
     /// Answers the queries for the state of encryption, once the roster and the device lists are read.
     pub(super) fn answer_state_queries(&mut self, w: &mut Work<'_>) -> Step {
         if self.queries.values().any(|query| *query == GroupQuery::State) {
-            let (roster, mut is_read) = (self.roster(w)?, true);
+            let roster = self.roster(w)?;
+            let mut is_read = true;
             for user in roster.users.keys().filter(|user| roster.is_member(user)) {
                 is_read &=
                     w.users.lists().contains_key(user) || w.users.read_since(user, Moment::START, &mut w.cx);

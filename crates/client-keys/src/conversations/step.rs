@@ -98,7 +98,8 @@ impl Conversation {
     /// Ends all work after a final refusal of the server. A read of the key log begins again unless it was refused itself,
     /// because a former member may read, and the inbox may wait for that.
     pub(super) fn give_up(&mut self, w: &mut Work<'_>) {
-        let (id, reads_again) = (self.id, self.is_following() && !self.reading.is_refused);
+        let id = self.id;
+        let reads_again = self.is_following() && !self.reading.is_refused;
         w.cx.requests.cancel_if(|tag| tag.conversation() == Some(id));
         self.drop_own_event(w);
         (self.reading, self.planning) = Default::default();
