@@ -163,6 +163,8 @@ test('an admin shows the older messages to a present member', LIMIT, async (t) =
   await assertAccessible(sven, 'share the history');
   await button(sven, 'Show older messages').click();
   await waitForText(tina, 'Before Tina');
+  await tina.getByText('Sven Koch changed the settings: new members see older messages').first().waitFor();
+  await assertAccessible(tina, 'the shared history');
 });
 
 test('people and groups get pictures, and messages are pinned', LIMIT, async (t) => {

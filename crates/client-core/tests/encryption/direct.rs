@@ -8,7 +8,7 @@ use iris_client_core::{
 };
 use iris_protocol::Versions;
 use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS, GENERATIONS_MAX};
-use iris_types::{Body, BodyKind, ErrorCode, MessageId, Seq};
+use iris_types::{Attributes, Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Seq};
 
 use super::account::{add, at_each_store, failure};
 use super::chat::*;
@@ -32,6 +32,47 @@ fn two_users_exchange_texts_that_the_server_cannot_read() {
     assert!(!world.server.sends[0].body.bytes().windows(6).any(|bytes| bytes == b"canary"));
     assert_eq!(world.server.key_log(direct()).kinds(), [CREATED]);
     assert_quiet(&world);
+}
+
+#[test]
+fn text_reaches_a_new_identity_although_the_chat_is_in_no_list() {
+    for restarts in [false, true] {
+        let mut world = world_of(&["alice", "bob"]);
+        let mut quiet = Attributes::new();
+        quiet.quiet = true;
+        let body = Body::new(BodyKind(9), "quiet".into()).unwrap().with_attributes(quiet);
+        world.send(0, NewMessage::new(to("bob"), body));
+        world.calm();
+        world.server.trimmed_to.insert(user("bob"), world.server.last(&user("bob")).0);
+        let new = start_over(&mut world, 1);
+        assert_eq!(world.server.key_log(direct()).kinds(), [CREATED], "the announcement has found the chat");
+        world.turn_off(new);
+        if restarts {
+            world.restart(0);
+        }
+        say(&mut world, 0, &to("bob"), "secret");
+        let named = world.server.sends.last().unwrap().body.key_event();
+        assert_eq!(named, Some(KeyEventNumber(2)), "the former identity has the key");
+        world.turn_off(0);
+        world.restart(new);
+        world.calm();
+        assert_eq!(history(&mut world, new, &to("alice")).last().unwrap(), "secret");
+    }
+}
+
+#[test]
+fn message_in_a_listed_chat_reads_no_device_list_after_a_restart() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "one");
+    world.calm();
+    for (at, name, other) in [(0, "alice", "bob"), (1, "bob", "alice")] {
+        say(&mut world, at, &to(other), "two");
+        world.restart(at);
+        world.calm();
+        let before = world.server.keys[&user(name)].requests;
+        say(&mut world, at, &to(other), "three");
+        assert_eq!(world.server.keys[&user(name)].requests, before);
+    }
 }
 
 #[test]

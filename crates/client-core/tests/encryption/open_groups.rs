@@ -331,6 +331,19 @@ fn group_shows_an_open_history_before_its_admissions_have_one() {
 }
 
 #[test]
+fn sharing_fails_and_gives_nothing_if_the_server_never_shows_the_open_history() {
+    let (mut world, group, target) = closed_group();
+    change(&mut world, ALICE, group, GroupChange::Add(user("carol")));
+    say(&mut world, ALICE, &target, "three");
+    let before = epochs(&mut world, group);
+    world.server.ignores_policies = true;
+    let answer = world.ask(ALICE, Query::ChangeGroup { group, change: GroupChange::ShareHistory });
+    assert!(matches!(answer, ClientEvent::QueryFailed { .. }), "{answer:?}");
+    assert_rests(&mut world);
+    assert_eq!(epochs(&mut world, group), before);
+}
+
+#[test]
 fn shared_history_skips_a_member_who_has_started_over() {
     let (mut world, group, target) = closed_group();
     let new = start_over(&mut world, BOB);

@@ -177,6 +177,7 @@ impl Server {
                 self.set_role(group, &who, Some(Some(role)));
                 (Change::Role(role, who), vec![])
             }
+            GroupChange::SetPolicy(_) if self.ignores_policies => return Answer::Done,
             GroupChange::SetPolicy(policy) => (
                 Change::Policy(policy.with_openness(before.is_open() && policy.allows(Policy::OPEN_HISTORY))),
                 vec![],

@@ -65,6 +65,8 @@ pub(crate) struct Server {
     pub(crate) refuses_syncs: bool,
     /// `true` while all changes of groups are refused with `busy`.
     pub(crate) refuses_changes: bool,
+    /// `true` while changes of a group's policy are confirmed, but not made.
+    pub(crate) ignores_policies: bool,
     /// Sends that were answered with Queued. `None` if sends are decided at once.
     pub(crate) queue: Option<Vec<(UserId, DeviceId, SendMessage)>>,
     /// The devices of every user.
@@ -374,7 +376,8 @@ impl Server {
     }
 
     fn conversations(&self, user: &UserId, list: ListConversations) -> ConversationPage {
-        let direct = self.members.iter().filter(|(_, members)| members.contains(user));
+        let is_listed = |id| self.history[id].iter().any(|entry| !entry.body.attributes().quiet);
+        let direct = self.members.iter().filter(|(id, members)| members.contains(user) && is_listed(*id));
         let direct = direct.map(|(id, [one, other])| {
             (*id, ConversationTitle::User(if one == user { other } else { one }.clone()))
         });

@@ -1,6 +1,9 @@
 //! Announces a change of the own device list in all conversations, the most recent first.
 //!
 //! Only the duty is stored. After a restart the device begins again, and the key logs show which conversations know.
+//!
+//! The server lists a direct conversation only once it has a message that is not quiet, though its key log may be older. No
+//! announcement reaches it until then, so each device reads the other user's device list before each of its messages.
 
 use std::collections::BTreeSet;
 
@@ -9,6 +12,7 @@ use iris_types::request::{ConversationPage, ListConversations, Request};
 use iris_types::{ConversationId, MembershipStatus, Target, Timestamp, UserId};
 
 use super::fields::encode;
+use super::state::Conversation;
 use super::tag::Tag;
 use super::{ANNOUNCE, ConversationKeys};
 use crate::context::Context;
@@ -22,6 +26,25 @@ pub(super) struct Announcement {
     /// The conversations that have not begun to announce, by the time of their last message.
     left: BTreeSet<(Timestamp, ConversationId, Target)>,
     under_way: Vec<ConversationId>,
+}
+
+impl Conversation {
+    /// Returns the other user of a direct conversation that their announcements may not reach.
+    pub(super) fn unannounced_user(&self, me: &UserId) -> Option<&UserId> {
+        match &self.target {
+            Target::User(user) if !self.is_listed && user != me => Some(user),
+            Target::User(_) | Target::Group(_) => None,
+        }
+    }
+
+    /// Records if the server lists this conversation. A group is always listed.
+    pub(super) fn set_listed(&mut self, is_listed: bool) {
+        if self.is_listed != is_listed && matches!(self.target, Target::User(_)) {
+            self.is_listed = is_listed;
+            self.unsaved.listed = true;
+            self.planning.ready.take_if(|_| !is_listed);
+        }
+    }
 }
 
 impl ConversationKeys {

@@ -213,6 +213,7 @@ impl Conversation {
                 || enters
                 || is_outdated
                 || is_agreed
+                || self.has_sends && self.unannounced_user(w.me) == Some(user)
                 || self.group.is_none()
                 || self.planning.is_regular
             {

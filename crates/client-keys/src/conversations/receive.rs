@@ -286,6 +286,9 @@ impl Keys {
             if !is_known && is_entry {
                 conversation.change().entered = Some(message.seq);
             }
+            if !message.body.attributes().quiet {
+                conversation.set_listed(true);
+            }
             change.iter().for_each(|change| conversation.change_shown(w, message, change));
             let is_polling = conversation.has_sends && conversation.planning.poll_at.is_some();
             if is_polling {

@@ -2,6 +2,7 @@
 
 use iris_client_base::MessageNumber;
 use iris_types::keys::KeyAnswer;
+use iris_types::limits::POLICY_REPEATS_MAX;
 use iris_types::request::Answer;
 use iris_types::{ConversationId, ErrorCode, Monotonic, Refusal, Target, UserId};
 
@@ -229,7 +230,11 @@ impl Conversation {
             }
         }
         match (&progress.write, self.planning.poll_at) {
-            (Some(Ok(())), _) => (self.planning.ready, self.has_sends) = (Some(version), false),
+            (Some(Ok(())), _) => {
+                let has_read_lists =
+                    std::mem::take(&mut self.has_sends) || self.unannounced_user(w.me).is_none();
+                self.planning.ready = has_read_lists.then_some(version);
+            }
             (Some(Err(halt)), Some(at)) if halt.is_polled() => {
                 progress.rest[2] = Err(Halt::Until(at));
             }
@@ -248,6 +253,7 @@ impl Conversation {
             Change::ServerRestored => {
                 self.forget_waiting(w);
                 self.forget_past();
+                self.set_listed(false);
                 self.cancel_additions(w);
                 self.set_asking(false);
                 self.roster.forget();
@@ -311,7 +317,11 @@ impl Conversation {
                 self.past.unstored.walk.take_page(after, page.events);
             }
             (Asked::LetIn(user), answer) => self.asker_added(&user, answer.err().map(|refusal| refusal.code)),
-            (Asked::Policy, Ok(_)) => self.read_again(),
+            // A server that confirms a change and never shows it must not keep the device busy.
+            (Asked::Policy, Ok(_)) if self.policy_changes < POLICY_REPEATS_MAX => {
+                self.policy_changes += 1;
+                self.read_again();
+            }
             // The refusal has corrected the device's clock, so the next attempt has a better id.
             (Asked::Policy, Err(refusal)) if refusal.code == ErrorCode::IdInFuture => {}
             (Asked::Askers(round), Ok(Answer::Roster(page))) => self.roster.take_askers(round, page),

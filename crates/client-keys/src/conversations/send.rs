@@ -290,6 +290,14 @@ impl Keys {
         let conversation = unsent.to.conversation(me);
         ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
         keys.refused_in_queue.retain(|number| *number != unsent.number);
+        if let Some(state) = keys.all.get_mut(&conversation).filter(|it| it.unannounced_user(me).is_some()) {
+            if matches!(outcome, Outcome::Sent { .. }) && !unsent.body.attributes().quiet {
+                state.set_listed(true);
+                keys.touched.insert(conversation);
+            } else {
+                state.planning.ready = None;
+            }
+        }
         if matches!(outcome, Outcome::Failed(_)) {
             return None;
         }

@@ -136,6 +136,8 @@ pub(super) struct Conversation {
     pub(super) resets: Resets,
     pub(super) opening: Opening,
     pub(super) past: Past,
+    /// `true` if a direct conversation is known to be in the conversation lists of both users: see `announce.rs`.
+    pub(super) is_listed: bool,
     /// The devices that have signed messages here, by author.
     pub(super) signers: BTreeMap<UserId, Signers>,
     /// `None` while this device is outside the current key epoch.
@@ -173,6 +175,8 @@ pub(super) struct Conversation {
     pub(super) is_refused: bool,
     /// Number of key events that this device has put since it last had nothing to do.
     pub(super) puts: u32,
+    /// Number of changes of the group's policy that it has made by itself since then.
+    pub(super) policy_changes: u32,
 }
 
 /// The values that have changed in this turn.
@@ -183,6 +187,7 @@ pub(super) struct Unsaved {
     pub(super) resets: bool,
     pub(super) opening: bool,
     pub(super) past: bool,
+    pub(super) listed: bool,
     pub(super) group: bool,
     pub(super) interrupted: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
@@ -206,6 +211,7 @@ impl Conversation {
             resets: Resets::default(),
             opening: Opening::default(),
             past: Past::default(),
+            is_listed: false,
             signers: BTreeMap::new(),
             group: None,
             epochs: BTreeMap::new(),
@@ -231,6 +237,7 @@ impl Conversation {
             refusal: None,
             is_refused: false,
             puts: 0,
+            policy_changes: 0,
         }
     }
 

@@ -91,6 +91,7 @@ impl Conversation {
             write = write.map(|_| Err(Halt::Server));
         } else if helped.is_ok() && write.as_ref().is_none_or(Result::is_ok) {
             self.puts = 0;
+            self.policy_changes = 0;
         }
         Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed, turn] }
     }
@@ -105,6 +106,7 @@ impl Conversation {
         (self.reading, self.planning) = Default::default();
         self.roster.forget();
         self.end_turn();
+        self.policy_changes = 0;
         self.unsaved.opening |= std::mem::take(&mut self.opening.lacks_earlier_askers);
         self.opening.unstored.adding.clear();
         self.past.unstored = Default::default();

@@ -9,6 +9,7 @@
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
 //! | `/opening`, `/past` | [`Opening`] and [`Past`], only in a group that needs them |
+//! | `/listed` | nothing; it exists while [`Conversation::is_listed`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
@@ -61,6 +62,7 @@ impl Conversation {
             resets: true,
             opening: false,
             past: false,
+            listed: self.is_listed,
             group: true,
             interrupted: !self.waiting.interrupted.is_empty(),
             epochs: BTreeSet::new(),
@@ -79,7 +81,7 @@ impl Conversation {
         };
         unsaved.obsolete.into_iter().for_each(|name| store(name, None));
         // Without a record, the other values belong to nothing.
-        if unsaved.record || unsaved.admissions || unsaved.resets || unsaved.opening {
+        if unsaved.record || unsaved.admissions || unsaved.resets || unsaved.opening || unsaved.listed {
             let record = encode(|writer| {
                 self.target.put(writer);
                 self.record.put(writer);
@@ -114,6 +116,9 @@ impl Conversation {
         if unsaved.past {
             store(self.name("past"), Some(encode(|w| self.past.put(w))));
         }
+        if unsaved.listed {
+            store(self.name("listed"), self.is_listed.then(|| encode(|_| {})));
+        }
         if unsaved.interrupted {
             let ids = Some(&self.waiting.interrupted).filter(|ids| !ids.is_empty());
             store(self.name("interrupted"), ids.map(|ids| encode(|w| ids.put(w))));
@@ -140,6 +145,7 @@ impl Conversation {
         }
         this.resets = take(values, "resets", decode).unwrap_or_default();
         this.opening = take(values, "opening", decode).unwrap_or_default();
+        this.is_listed = values.remove("listed").is_some();
         this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
         let authors: Vec<UserId> =
             values.keys().filter_map(|name| UserId::new(name.strip_prefix("signers/")?).ok()).collect();

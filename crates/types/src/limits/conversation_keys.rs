@@ -88,6 +88,8 @@ pub const ADMISSION_TURN_MS: u64 = 1_000;
 pub const ADMISSION_YIELD_MS: u64 = 5_000;
 /// Number of times that a device repeats the opening of a group because another key event has come first.
 pub const OPENING_REPEATS_MAX: u32 = 8;
+/// Number of times that a device repeats a change of a group's policy that the server has confirmed, but does not show.
+pub const POLICY_REPEATS_MAX: u32 = 8;
 /// Time for which a user who has just been let in waits for the key event with the history, instead of asking for keys.
 pub const ENTRY_WAIT_MS: u64 = 30_000;
 /// Maximum number of users who get history boxes in one key event. Their boxes have at most 800 KB.
