@@ -111,7 +111,7 @@ impl ClientCore {
         let check = encryption.keys.end_log_check(to.conversation(&self.config.user));
         if check.has_lost {
             for number in self.outbox.untransmitted(to) {
-                encryption.keys.drop_ciphertext(number, &mut self.outputs);
+                encryption.keys.outdate_ciphertext(number, &mut self.outputs);
             }
             self.journal_work().key_events_lost(to);
         }

@@ -187,6 +187,31 @@ fn restored_device_does_not_name_a_user_whom_its_original_has_reached() {
 }
 
 #[test]
+fn copy_does_not_name_a_user_for_a_message_that_only_its_original_has_encrypted() {
+    let mut world = world_of(&["alice"]);
+    let secret = invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "welcome");
+    world.send(ALICE, message("bob", "good morning"));
+    world.run_until(|world| !world.devices[ALICE].ids_unsent().is_empty());
+    assert!(stored(&world, ALICE, "c/outbox/2").is_none());
+    let copy = world.devices[ALICE].database.clone();
+    world.turn_off(ALICE);
+    bob_follows_link(&mut world, secret);
+    world.restart(ALICE);
+    world.calm();
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["welcome", "good morning"]);
+
+    world.devices[ALICE].database = copy;
+    // Without the acknowledgements of the original, the copy does not notice that it is one.
+    world.server.forget_cursors();
+    world.restart(ALICE);
+    world.devices[ALICE].notices.clear();
+    world.calm();
+    assert_eq!(world.devices[ALICE].ids_unsent(), []);
+    assert_eq!(reaches(&world, ALICE), []);
+}
+
+#[test]
 fn replaced_invitation_is_noticed_gets_the_earlier_root_keys_and_causes_the_line() {
     let mut world = world_of(&["alice"]);
     invite_bob(&mut world, 1);

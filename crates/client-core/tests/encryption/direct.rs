@@ -8,7 +8,7 @@ use iris_client_core::{
 };
 use iris_protocol::Versions;
 use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS, GENERATIONS_MAX};
-use iris_types::{Attributes, Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Seq};
+use iris_types::{Body, BodyKind, ErrorCode, MessageId, Seq};
 
 use super::account::{add, at_each_store, failure};
 use super::chat::*;
@@ -32,47 +32,6 @@ fn two_users_exchange_texts_that_the_server_cannot_read() {
     assert!(!world.server.sends[0].body.bytes().windows(6).any(|bytes| bytes == b"canary"));
     assert_eq!(world.server.key_log(direct()).kinds(), [CREATED]);
     assert_quiet(&world);
-}
-
-#[test]
-fn text_reaches_a_new_identity_although_the_chat_is_in_no_list() {
-    for restarts in [false, true] {
-        let mut world = world_of(&["alice", "bob"]);
-        let mut quiet = Attributes::new();
-        quiet.quiet = true;
-        let body = Body::new(BodyKind(9), "quiet".into()).unwrap().with_attributes(quiet);
-        world.send(0, NewMessage::new(to("bob"), body));
-        world.calm();
-        world.server.trimmed_to.insert(user("bob"), world.server.last(&user("bob")).0);
-        let new = start_over(&mut world, 1);
-        assert_eq!(world.server.key_log(direct()).kinds(), [CREATED], "the announcement has found the chat");
-        world.turn_off(new);
-        if restarts {
-            world.restart(0);
-        }
-        say(&mut world, 0, &to("bob"), "secret");
-        let named = world.server.sends.last().unwrap().body.key_event();
-        assert_eq!(named, Some(KeyEventNumber(2)), "the former identity has the key");
-        world.turn_off(0);
-        world.restart(new);
-        world.calm();
-        assert_eq!(history(&mut world, new, &to("alice")).last().unwrap(), "secret");
-    }
-}
-
-#[test]
-fn message_in_a_listed_chat_reads_no_device_list_after_a_restart() {
-    let mut world = world_of(&["alice", "bob"]);
-    say(&mut world, 0, &to("bob"), "one");
-    world.calm();
-    for (at, name, other) in [(0, "alice", "bob"), (1, "bob", "alice")] {
-        say(&mut world, at, &to(other), "two");
-        world.restart(at);
-        world.calm();
-        let before = world.server.keys[&user(name)].requests;
-        say(&mut world, at, &to(other), "three");
-        assert_eq!(world.server.keys[&user(name)].requests, before);
-    }
 }
 
 #[test]
@@ -133,17 +92,18 @@ fn plain_text_is_sent_only_by_choice_and_only_until_there_is_an_mls_group() {
 fn refused_burst_is_encrypted_again_in_its_order_without_a_pause() {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, 0, &to("bob"), "first");
+    say(&mut world, 0, &to("bob"), "second");
     approved(&mut world, 1, "laptop");
     let (texts, before): (Vec<String>, _) = ((0..80).map(|number| number.to_string()).collect(), world.now);
     texts.iter().for_each(|text| _ = world.send(0, message("bob", text)));
     world.drain();
     assert_eq!(world.now, before);
     for at in 1..3 {
-        assert_eq!(read(&world, at, direct())[1..], texts);
+        assert_eq!(read(&world, at, direct())[2..], texts);
     }
     let mut bodies = BTreeMap::<MessageId, usize>::new();
     world.server.sends.iter().for_each(|send| *bodies.entry(send.id).or_default() += 1);
-    assert_eq!((bodies.len(), bodies.values().max()), (81, Some(&2)));
+    assert_eq!((bodies.len(), bodies.values().max()), (82, Some(&2)));
     assert_quiet(&world);
 }
 

@@ -196,6 +196,8 @@ fn new_identity_gets_the_root_key_of_its_first_key_epoch_whose_number_a_lost_one
     let lost = world.server.key_log(direct()).events.len();
     world.restore_server(backup);
     world.calm();
+    say(&mut world, ALICE, &to("bob"), "after the restore");
+    world.calm();
 
     // Bob's new identity is interrupted before it has a key for boxes.
     world.turn_off(BOB);

@@ -38,3 +38,4 @@ mod restored_members;
 mod restores;
 mod shared_ids;
 mod unfinished_list;
+mod unlisted;

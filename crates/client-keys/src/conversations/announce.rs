@@ -28,21 +28,47 @@ pub(super) struct Announcement {
     under_way: Vec<ConversationId>,
 }
 
+/// What a device knows about the place of a direct conversation in the other user's conversation list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Listing {
+    /// The conversation may be missing there.
+    #[default]
+    Unknown,
+    /// A message has put it there. The other user's device list may have changed just before that.
+    Shown,
+    /// That device list has been read since, and each later change will be announced.
+    Checked,
+}
+
 impl Conversation {
-    /// Returns the other user of a direct conversation that their announcements may not reach.
+    /// Returns the other user of a direct conversation whose key log may lack a change of their device list.
     pub(super) fn unannounced_user(&self, me: &UserId) -> Option<&UserId> {
         match &self.target {
-            Target::User(user) if !self.is_listed && user != me => Some(user),
+            Target::User(user) if self.listing != Listing::Checked && user != me => Some(user),
             Target::User(_) | Target::Group(_) => None,
         }
     }
 
-    /// Records if the server lists this conversation. A group is always listed.
-    pub(super) fn set_listed(&mut self, is_listed: bool) {
-        if self.is_listed != is_listed && matches!(self.target, Target::User(_)) {
-            self.is_listed = is_listed;
-            self.unsaved.listed = true;
-            self.planning.ready.take_if(|_| !is_listed);
+    /// Records that the conversation has a message that is not quiet.
+    pub(super) fn listing_shown(&mut self) {
+        if self.listing == Listing::Unknown {
+            self.set_listing(Listing::Shown);
+        }
+    }
+
+    pub(super) fn set_listing(&mut self, listing: Listing) {
+        if self.listing != listing && matches!(self.target, Target::User(_)) {
+            self.listing = listing;
+            self.unsaved.listing = true;
+            self.outdate_unannounced_list();
+        }
+    }
+
+    /// Has the other user's device list read again before the next message, unless they announce its changes here.
+    pub(super) fn outdate_unannounced_list(&mut self) {
+        if self.listing != Listing::Checked && matches!(self.target, Target::User(_)) {
+            self.planning.since = None;
+            self.planning.ready = None;
         }
     }
 }

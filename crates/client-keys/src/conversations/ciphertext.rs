@@ -3,6 +3,8 @@
 use iris_types::{Body, MessageId, Seq};
 
 pub(super) const CIPHERTEXTS: &str = "c/outbox/";
+/// Beginning of the names of the empty values that say that a message has had another ciphertext.
+pub(super) const OUTDATED: &str = "c/outdated/";
 
 /// The encrypted form of a message of the outbox.
 #[derive(Clone, Debug)]

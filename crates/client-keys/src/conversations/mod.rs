@@ -70,7 +70,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, ConversationId, Monotonic, Policy, Seq, Target, Timestamp, UserId};
 
 use self::announce::Announcement;
-use self::ciphertext::{CIPHERTEXTS, Ciphertext};
+use self::ciphertext::{CIPHERTEXTS, Ciphertext, OUTDATED};
 use self::fields::decode;
 pub use self::groups::WaitingQuery;
 use self::held::HeldInbox;
@@ -108,6 +108,8 @@ pub(crate) struct ConversationKeys {
     gap_at: Timestamp,
     /// The ciphertexts of messages in the outbox.
     ciphertexts: BTreeMap<MessageNumber, Ciphertext>,
+    /// The messages whose ciphertext was deleted, to be made again. The server may have committed the deleted one.
+    outdated: BTreeSet<MessageNumber>,
     /// The reason that the application has got for each waiting message.
     reported: BTreeMap<MessageNumber, WaitReason>,
     /// Messages that were refused after they had been queued: each once, or twice after several refusals.
@@ -132,6 +134,9 @@ impl ConversationKeys {
         };
         for (number, bytes) in stored.take_all(CIPHERTEXTS) {
             keys.ciphertexts.extend(number.parse().ok().map(MessageNumber).zip(decode(&bytes)));
+        }
+        for (number, _) in stored.take_all(OUTDATED) {
+            keys.outdated.extend(number.parse().ok().map(MessageNumber));
         }
         keys.ciphertexts.retain(|_, _| !is_planted(Bug::RetryEncryptedAnew));
         let mut values: BTreeMap<u128, BTreeMap<String, SecretBytes>> = BTreeMap::new();
@@ -176,7 +181,10 @@ impl ConversationKeys {
     pub(super) fn connection_lost(&mut self) {
         self.inbox = HeldInbox::default();
         self.pages.clear();
-        self.all.values_mut().for_each(Conversation::interrupt_member_wait);
+        for conversation in self.all.values_mut() {
+            conversation.interrupt_member_wait();
+            conversation.outdate_unannounced_list();
+        }
     }
 
     /// Records that the database is an earlier copy: the server has seen this device in a later state.

@@ -38,6 +38,13 @@ impl Conversation {
             // The server has refused the message, or has delivered one that names a later key event, but shows none.
             self.poll_later(w);
         }
+        // Days may have passed until the person has accepted the new identity.
+        if self.planning.awaits_acceptance
+            && self.unannounced_user(w.me).is_none_or(|user| !w.users.blocks_sending(user))
+        {
+            self.planning.awaits_acceptance = false;
+            self.outdate_unannounced_list();
+        }
         let prepared = self.re_key_if_needed(w);
         match (&prepared, self.planning.poll_at) {
             (Ok(()), Some(at)) => return Err(Halt::Until(at)),
@@ -52,7 +59,10 @@ impl Conversation {
                 self.own_changes_applied();
             }
             (Err(halt), None) if halt.is_polled() && self.has_sends => self.poll_later(w),
-            (Err(Halt::Waits(WaitReason::IdentityChanged { .. })), _) => self.planning.poll_at = None,
+            (Err(Halt::Waits(WaitReason::IdentityChanged { user })), _) => {
+                self.planning.poll_at = None;
+                self.planning.awaits_acceptance = self.unannounced_user(w.me) == Some(user);
+            }
             _ => {}
         }
         prepared

@@ -287,7 +287,7 @@ impl Keys {
                 conversation.change().entered = Some(message.seq);
             }
             if !message.body.attributes().quiet {
-                conversation.set_listed(true);
+                conversation.listing_shown();
             }
             change.iter().for_each(|change| conversation.change_shown(w, message, change));
             let is_polling = conversation.has_sends && conversation.planning.poll_at.is_some();

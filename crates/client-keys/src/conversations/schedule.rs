@@ -6,6 +6,7 @@ use iris_types::limits::POLICY_REPEATS_MAX;
 use iris_types::request::Answer;
 use iris_types::{ConversationId, ErrorCode, Monotonic, Refusal, Target, UserId};
 
+use super::announce::Listing;
 use super::halt::{Halt, Step};
 use super::state::epoch::Epoch;
 use super::state::roster::Roster;
@@ -78,7 +79,7 @@ impl Keys {
         while let Some(change) = self.users.next_change() {
             self.users_changed(&change, turn);
             if matches!(change, Change::OwnBranchAbandoned | Change::ServerRestored) {
-                self.drop_ciphertexts(is_in_flight, turn.outputs);
+                self.outdate_ciphertexts(is_in_flight, turn.outputs);
             }
         }
     }
@@ -231,6 +232,9 @@ impl Conversation {
         }
         match (&progress.write, self.planning.poll_at) {
             (Some(Ok(())), _) => {
+                if self.has_sends && self.listing == Listing::Shown {
+                    self.set_listing(Listing::Checked);
+                }
                 let has_read_lists =
                     std::mem::take(&mut self.has_sends) || self.unannounced_user(w.me).is_none();
                 self.planning.ready = has_read_lists.then_some(version);
@@ -253,7 +257,7 @@ impl Conversation {
             Change::ServerRestored => {
                 self.forget_waiting(w);
                 self.forget_past();
-                self.set_listed(false);
+                self.set_listing(Listing::Unknown);
                 self.cancel_additions(w);
                 self.set_asking(false);
                 self.roster.forget();

@@ -12,7 +12,8 @@ use iris_types::{
     Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp, UserId,
 };
 
-use super::ciphertext::{CIPHERTEXTS, Ciphertext, Origin};
+use super::announce::Listing;
+use super::ciphertext::{CIPHERTEXTS, Ciphertext, OUTDATED, Origin};
 use super::fields::{encode, put};
 use super::halt::{Halt, Step};
 use super::state::{Conversation, Work};
@@ -51,6 +52,11 @@ fn content_of(body: &Body) -> Option<Content> {
     }
 }
 
+/// Returns `true` if a body of the outbox is sent as a quiet message.
+fn is_quiet(body: &Body) -> bool {
+    body.attributes().quiet || Draft::of(body).and_then(|draft| draft.attributes).is_some_and(|it| it.quiet)
+}
+
 impl Conversation {
     /// Encrypts a body with the next sender key. If that needs a key event first, plans it and halts.
     fn encrypt(&mut self, w: &mut Work<'_>, id: MessageId, body: &Body, gap_at: Timestamp) -> Step<Body> {
@@ -68,6 +74,9 @@ impl Conversation {
                 let body = Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid())?;
                 let signer = own.key.member().clone();
                 self.note_signer(w, &body, signer);
+                if self.unannounced_user(w.me).is_some() {
+                    self.planning.ready = None;
+                }
                 return Ok(body);
             }
             Err(EncryptError::ReKeyNeeded) => self.change().must_re_key = true,
@@ -185,19 +194,31 @@ impl Keys {
     }
 
     /// Deletes the ciphertext of a message, if there is one, so that the message is encrypted again.
+    pub fn outdate_ciphertext(&mut self, number: MessageNumber, outputs: &mut Outputs) {
+        if self.set_ciphertext(number, None, outputs).is_some() && self.conversations.outdated.insert(number)
+        {
+            let bytes = Some(encode(|_| {}));
+            outputs.store(StoreOperation::PutKeys { name: format!("{OUTDATED}{}", number.0), bytes });
+        }
+    }
+
+    /// Deletes all that is stored about the ciphertexts of a message that is not sent any more.
     pub fn drop_ciphertext(&mut self, number: MessageNumber, outputs: &mut Outputs) {
         self.set_ciphertext(number, None, outputs);
+        if self.conversations.outdated.remove(&number) {
+            outputs.store(StoreOperation::PutKeys { name: format!("{OUTDATED}{}", number.0), bytes: None });
+        }
     }
 
     /// Has all waiting messages encrypted again after a restore of the server. The inbox still settles those that the server has.
-    pub(super) fn drop_ciphertexts(
+    pub(super) fn outdate_ciphertexts(
         &mut self,
         is_in_flight: &dyn Fn(MessageNumber) -> bool,
         outputs: &mut Outputs,
     ) {
         for number in Vec::from_iter(self.conversations.ciphertexts.keys().copied()) {
             if !is_in_flight(number) {
-                self.drop_ciphertext(number, outputs);
+                self.outdate_ciphertext(number, outputs);
             }
         }
     }
@@ -226,7 +247,7 @@ impl Keys {
         let UnsentMessage { number, to, .. } = unsent;
         match (code, self.ciphertext(unsent).and_then(Body::key_event)) {
             (ErrorCode::KeysChanged, Some(named)) => {
-                self.drop_ciphertext(*number, turn.outputs);
+                self.outdate_ciphertext(*number, turn.outputs);
                 self.with_conversation(to, turn, |conversation, _| conversation.keys_changed(named));
                 self.want_keys(to, turn.me);
                 Some(Remedy::EncryptAgain)
@@ -263,7 +284,8 @@ impl Keys {
     pub fn reach(&self, unsent: &UnsentMessage, seq: Seq, me: &UserId) -> Option<KeysEvent> {
         let ciphertext = self.conversations.ciphertexts.get(&unsent.number);
         // The original has had the notice for its own bytes, and a copy knows an earlier reach only.
-        if ciphertext.is_some_and(|it| it.origin == Origin::Copied) {
+        let has_encrypted = ciphertext.is_some() || self.conversations.outdated.contains(&unsent.number);
+        if !has_encrypted || ciphertext.is_some_and(|it| it.origin == Origin::Copied) {
             return None;
         }
         let state = self.conversations.all.get(&unsent.to.conversation(me))?;
@@ -285,18 +307,19 @@ impl Keys {
         outputs: &mut Outputs,
     ) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None, outputs);
+        self.drop_ciphertext(unsent.number, outputs);
         ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         let keys = &mut self.conversations;
         let conversation = unsent.to.conversation(me);
         ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
         keys.refused_in_queue.retain(|number| *number != unsent.number);
-        if let Some(state) = keys.all.get_mut(&conversation).filter(|it| it.unannounced_user(me).is_some()) {
-            if matches!(outcome, Outcome::Sent { .. }) && !unsent.body.attributes().quiet {
-                state.set_listed(true);
-                keys.touched.insert(conversation);
-            } else {
-                state.planning.ready = None;
-            }
+        if let Some(state) = keys.all.get_mut(&conversation)
+            && state.listing == Listing::Unknown
+            && matches!(outcome, Outcome::Sent { .. })
+            && !is_quiet(&unsent.body)
+        {
+            state.listing_shown();
+            keys.touched.insert(conversation);
         }
         if matches!(outcome, Outcome::Failed(_)) {
             return None;

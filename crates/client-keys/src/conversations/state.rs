@@ -47,6 +47,7 @@ use self::signers::Signers;
 use self::trusted::Trusted;
 use self::waiting::WaitingMessages;
 use self::writing::{Agreement, OldClients, OwnKeyEvent, Planning};
+use super::announce::Listing;
 use super::halt::Halt;
 use super::known_roots::KnownRoots;
 use super::tag::{Asked, Tag};
@@ -136,8 +137,7 @@ pub(super) struct Conversation {
     pub(super) resets: Resets,
     pub(super) opening: Opening,
     pub(super) past: Past,
-    /// `true` if a direct conversation is known to be in the conversation lists of both users: see `announce.rs`.
-    pub(super) is_listed: bool,
+    pub(super) listing: Listing,
     /// The devices that have signed messages here, by author.
     pub(super) signers: BTreeMap<UserId, Signers>,
     /// `None` while this device is outside the current key epoch.
@@ -187,7 +187,7 @@ pub(super) struct Unsaved {
     pub(super) resets: bool,
     pub(super) opening: bool,
     pub(super) past: bool,
-    pub(super) listed: bool,
+    pub(super) listing: bool,
     pub(super) group: bool,
     pub(super) interrupted: bool,
     pub(super) epochs: BTreeSet<KeyEventNumber>,
@@ -211,7 +211,7 @@ impl Conversation {
             resets: Resets::default(),
             opening: Opening::default(),
             past: Past::default(),
-            is_listed: false,
+            listing: Listing::Unknown,
             signers: BTreeMap::new(),
             group: None,
             epochs: BTreeMap::new(),

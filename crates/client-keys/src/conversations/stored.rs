@@ -9,7 +9,7 @@
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
 //! | `/resets`, `/users`, `/floors` | [`Resets`], [`KnownUsers`] and [`KnownFloors`] |
 //! | `/opening`, `/past` | [`Opening`] and [`Past`], only in a group that needs them |
-//! | `/listed` | nothing; it exists while [`Conversation::is_listed`] |
+//! | `/listing` | `true` for [`Listing::Checked`], `false` for [`Listing::Shown`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
@@ -24,6 +24,7 @@ use bytes::Bytes;
 use iris_e2ee::{KeyEventHash, Malformed, MlsGroup, Reader, SecretBytes, Writer};
 use iris_types::{Attributes, ConversationId, InboxMessage, KeyEventNumber, Target, Timestamp, UserId};
 
+use super::announce::Listing;
 use super::ciphertext::{Ciphertext, Origin};
 use super::fields::{Field, KIND, decode, encode, put};
 use super::known_roots::KnownRoots;
@@ -62,7 +63,7 @@ impl Conversation {
             resets: true,
             opening: false,
             past: false,
-            listed: self.is_listed,
+            listing: self.listing != Listing::Unknown,
             group: true,
             interrupted: !self.waiting.interrupted.is_empty(),
             epochs: BTreeSet::new(),
@@ -81,7 +82,7 @@ impl Conversation {
         };
         unsaved.obsolete.into_iter().for_each(|name| store(name, None));
         // Without a record, the other values belong to nothing.
-        if unsaved.record || unsaved.admissions || unsaved.resets || unsaved.opening || unsaved.listed {
+        if unsaved.record || unsaved.admissions || unsaved.resets || unsaved.opening || unsaved.listing {
             let record = encode(|writer| {
                 self.target.put(writer);
                 self.record.put(writer);
@@ -116,8 +117,9 @@ impl Conversation {
         if unsaved.past {
             store(self.name("past"), Some(encode(|w| self.past.put(w))));
         }
-        if unsaved.listed {
-            store(self.name("listed"), self.is_listed.then(|| encode(|_| {})));
+        if unsaved.listing {
+            let is_checked = (self.listing != Listing::Unknown).then_some(self.listing == Listing::Checked);
+            store(self.name("listing"), is_checked.map(|it| encode(|w| it.put(w))));
         }
         if unsaved.interrupted {
             let ids = Some(&self.waiting.interrupted).filter(|ids| !ids.is_empty());
@@ -145,7 +147,11 @@ impl Conversation {
         }
         this.resets = take(values, "resets", decode).unwrap_or_default();
         this.opening = take(values, "opening", decode).unwrap_or_default();
-        this.is_listed = values.remove("listed").is_some();
+        this.listing = match take(values, "listing", decode) {
+            Some(true) => Listing::Checked,
+            Some(false) => Listing::Shown,
+            None => Listing::Unknown,
+        };
         this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
         let authors: Vec<UserId> =
             values.keys().filter_map(|name| UserId::new(name.strip_prefix("signers/")?).ok()).collect();

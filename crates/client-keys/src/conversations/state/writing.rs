@@ -25,6 +25,8 @@ pub(crate) struct Planning {
     pub(crate) since: Option<Moment>,
     /// The users whom a key event of this device has made members, each with the time after which their list is read once more.
     pub(crate) entered: BTreeMap<UserId, Moment>,
+    /// `true` while messages wait for the acceptance of a new identity that was not announced.
+    pub(crate) awaits_acceptance: bool,
     /// `true` if a regular re-key is due.
     pub(crate) is_regular: bool,
     /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
