@@ -187,6 +187,28 @@ fn restored_device_does_not_name_a_user_whom_its_original_has_reached() {
 }
 
 #[test]
+fn outrun_device_names_a_user_whom_its_own_bytes_have_not_reached() {
+    let mut world = world_of(&["alice"]);
+    let secret = invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "welcome");
+    world.send(ALICE, message("bob", "good morning"));
+    world.run_until(|world| stored(world, ALICE, "c/outbox/2").is_some());
+    let earlier = world.devices[ALICE].database.clone();
+    world.calm();
+    bob_follows_link(&mut world, secret);
+    say(&mut world, BOB, &to("alice"), "thanks");
+    world.calm();
+
+    world.server.trimmed_to.insert(user("alice"), world.server.last(&user("alice")).0);
+    world.devices[ALICE].database = earlier;
+    world.restart(ALICE);
+    world.devices[ALICE].notices.clear();
+    world.calm();
+    assert_eq!(world.devices[ALICE].ids_unsent(), []);
+    assert_eq!(reaches(&world, ALICE), [(vec![], vec!["bob".to_owned()])]);
+}
+
+#[test]
 fn copy_does_not_name_a_user_for_a_message_that_only_its_original_has_encrypted() {
     let mut world = world_of(&["alice"]);
     let secret = invite_bob(&mut world, 1);

@@ -118,8 +118,11 @@ impl Keys {
             // A key event may be in a pause between two attempts.
             let has_key_event = keys.all.get(&id).is_some_and(|it| it.own_event.is_some());
             let has_askers = keys.all.get(&id).is_some_and(|it| !it.opening.askers.is_empty());
+            // The next try of the waiting messages can be hours away, and nobody else waits for it.
+            let next_try = keys.all.get(&id).and_then(|it| it.waiting.repeat_at);
             let is_busy = |halt: &Halt| match halt {
-                Halt::Until(at) => has_key_event || has_askers || *at <= now.plus_millis(1),
+                Halt::Until(at) if *at <= now.plus_millis(1) => true,
+                Halt::Until(at) => has_key_event || has_askers && next_try != Some(*at),
                 halt => *halt == Halt::Server,
             };
             keys.halted.insert(id, halts().any(is_busy));

@@ -293,7 +293,7 @@ impl Keys {
         // The server refuses bytes whose key epoch has ended, so the committed ones are then those of a copy.
         let has_ended = |own: &_| state.record.epoch > *own && state.record.followed_after < seq;
         let named_by_own = ciphertext.and_then(|it| it.body.key_event()).filter(|own| !has_ended(own));
-        state.boxes.notice(unsent.number, &unsent.to, named, named_by_own)
+        state.boxes.notice(unsent.number, &unsent.to, named.or(named_by_own))
     }
 
     /// Deletes the ciphertext of a message that has its final result. `is_last` is `true` if no other message waits in its

@@ -34,16 +34,14 @@ impl Boxes {
     }
 
     /// Returns the notice for a sent message that names the key event `named`, unless all members have a box for a user key.
-    /// `named` is `None` if the device does not have the committed bytes. The latest reach then stands in. If that is outdated, the
-    /// one at `named_by_own` does, which is the key event of the bytes that this device has made.
+    /// `named` is `None` if the device cannot tell which bytes were committed. The latest reach then stands in, unless it is outdated.
     pub(crate) fn notice(
         &self,
         number: MessageNumber,
         with: &Target,
         named: Option<KeyEventNumber>,
-        named_by_own: Option<KeyEventNumber>,
     ) -> Option<KeysEvent> {
-        let named = if self.is_outdated { Some(named.or(named_by_own)?) } else { named };
+        let named = if self.is_outdated { Some(named?) } else { named };
         let (_, reach) = self.reaches.range(..=named.unwrap_or(KeyEventNumber(u64::MAX))).next_back()?;
         let first_keys = reach.first_keys.iter().map(|(user, is_held)| FirstKey::new(user.clone(), *is_held));
         let without_keys = reach.without_keys.iter().cloned().collect();
