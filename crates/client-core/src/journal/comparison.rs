@@ -41,6 +41,8 @@ pub(super) struct Comparison {
     pub(super) last_join: Timestamp,
     /// Entries of which the device has learnt before this inbox entry are from before the restore.
     anchors_before: Offset,
+    /// `true` if a restore is only suspected.
+    is_suspicion: bool,
     /// The `seq` before which the search goes on, `None` if it has not begun.
     search_before: Option<Seq>,
     has_read: bool,
@@ -51,17 +53,32 @@ impl Sought {
     fn is(&self, entry: &HistoryEntry) -> bool {
         self.place.id == entry.id && self.author == entry.from
     }
+
+    /// Returns `true` for a message behind its author's departure: a statement that takes one back, which the author's history and
+    /// inbox do not show.
+    fn is_hidden_in(&self, page: &HistoryPage) -> bool {
+        let last_shown = page.entries.iter().rfind(|entry| entry.seq <= self.place.seq);
+        let before = last_shown.filter(|entry| entry.seq < self.place.seq);
+        let movement = before.and_then(|it| Movement::of(Change::from_body(&it.body).ok()?, &it.from));
+        matches!(self.subject, Subject::Message(_))
+            && matches!(movement, Some(Movement::Out(user)) if user == self.author)
+    }
 }
 
 impl Comparison {
     /// `displaced` are entries that an earlier comparison has not found in their places.
-    pub(super) fn new(sought: Vec<Sought>, displaced: Vec<Sought>, anchors_before: Offset) -> Self {
+    pub(super) fn new(
+        sought: Vec<Sought>,
+        displaced: Vec<Sought>,
+        anchors_before: Offset,
+        is_suspicion: bool,
+    ) -> Self {
         let mut unchecked: Vec<Sought> = Vec::new();
         for entry in sought {
             // Most come in their order.
             unchecked.insert(unchecked.partition_point(|other| other.place.seq <= entry.place.seq), entry);
         }
-        Self { unchecked, missing: displaced, anchors_before, ..Self::default() }
+        Self { unchecked, missing: displaced, anchors_before, is_suspicion, ..Self::default() }
     }
 
     /// Returns the request for the next page, `None` if the comparison has ended.
@@ -104,6 +121,9 @@ impl Comparison {
             if found.is_some_and(|entry| entry.body.kind() == BodyKind::UNREADABLE) {
                 continue;
             }
+            if self.is_suspicion && sought.is_hidden_in(page) {
+                continue;
+            }
             if !found.is_some_and(|entry| sought.is(entry)) {
                 self.missing.push(sought);
             } else if sought.place.after_entry < self.anchors_before {
@@ -139,5 +159,40 @@ impl Comparison {
             self.missing.swap_remove(index);
             self.returned.push(user);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::{ConversationId, MessageId};
+
+    use super::*;
+
+    /// Compares Bob's message 12 with a history that ends with his change 11. Returns `true` if the message is missing.
+    fn misses_message_behind(change: &Change, is_suspicion: bool) -> bool {
+        let bob = UserId::new("bob").unwrap();
+        let id = |number| MessageId::from_parts(Timestamp(1), [number; 10]);
+        let place = Place { id: id(12), seq: Seq(12), sent_at: Timestamp(2), after_entry: Offset(5) };
+        let sought = Sought { subject: Subject::Message(MessageNumber(1)), author: bob.clone(), place };
+        let entry = HistoryEntry {
+            seq: Seq(11),
+            id: id(11),
+            from: bob,
+            sent_at: Timestamp(1),
+            body: change.to_body(),
+        };
+        let page = HistoryPage { conversation: ConversationId([1; 16]), entries: vec![entry], more: true };
+        let mut comparison = Comparison::new(vec![sought], Vec::new(), Offset(5), is_suspicion);
+        comparison.take_page(&page);
+        !comparison.missing.is_empty()
+    }
+
+    #[test]
+    fn statement_of_a_former_member_is_no_sign_of_a_restore_but_is_repeated_after_one() {
+        assert!(!misses_message_behind(&Change::Left(None), true));
+        assert!(misses_message_behind(&Change::Left(None), false));
+        assert!(misses_message_behind(&Change::Joined, true));
     }
 }

@@ -266,7 +266,7 @@ impl Work<'_> {
         }
         repair.stage = match repair.stage {
             Stage::New => {
-                repair.comparison = self.new_comparison(to, repair.anchors_before);
+                repair.comparison = self.new_comparison(to, repair);
                 Stage::History
             }
             Stage::History => {
@@ -338,7 +338,7 @@ impl Work<'_> {
         }
     }
 
-    fn new_comparison(&self, to: &Target, anchors_before: Offset) -> Comparison {
+    fn new_comparison(&self, to: &Target, repair: &Repair) -> Comparison {
         let messages = self.journal.messages.all().filter(|(_, entry)| entry.to == *to);
         let mut sought = Vec::from_iter(messages.map(|(number, entry)| Sought {
             subject: Subject::Message(*number),
@@ -351,7 +351,7 @@ impl Work<'_> {
             let list = if departure.is_brought_back { &mut displaced } else { &mut sought };
             list.push(Sought { subject, author: departure.author.clone(), place: departure.place });
         }
-        Comparison::new(sought, displaced, anchors_before)
+        Comparison::new(sought, displaced, repair.anchors_before, !repair.is_announced)
     }
 
     /// Records the new places of the messages that the history has, and the returns that it shows.
