@@ -228,7 +228,9 @@ impl Conversation {
                 || self.planning.is_regular
             {
                 is_read &= w.users.read_since(user, since, &mut w.cx);
-            } else if admission.since.is_some() && !is_known {
+            }
+            // The admissions may be newer than the read above.
+            if admission.since.is_some() && !is_known {
                 let since = if admission.list.is_some() { self.reading.since } else { None };
                 is_read &= w.users.read_since(user, since.unwrap_or(Moment::START), &mut w.cx);
             }
