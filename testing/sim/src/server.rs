@@ -32,8 +32,8 @@ use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{CellId, UserId, VnodeId};
 use iris_worker::{
-    Call, CallId, CallQueue, Input, Pacing, Placement, SharedCache, StopReason, Worker, WorkerConfig,
-    WorkerIndex, WorkerLimits, execute,
+    Call, CallId, CallQueue, Generation, Input, Pacing, Placement, SharedCache, StopReason, Worker,
+    WorkerConfig, WorkerIndex, WorkerLimits, execute,
 };
 
 pub(crate) use self::counters::ServerCounters;
@@ -76,6 +76,8 @@ pub(crate) struct Server {
     begun_vnodes: BTreeSet<(CellId, VnodeId)>,
     /// `true` once a cell has been restored.
     follows_marks: bool,
+    /// The generation that the last restore of a single cell has begun.
+    generation: Generation,
     pub(crate) records: records::Records,
 }
 
@@ -174,6 +176,7 @@ impl Server {
             lost_cells: BTreeSet::new(),
             begun_vnodes: BTreeSet::new(),
             follows_marks: false,
+            generation: Generation(0),
             records: records::Records::default(),
         }
     }

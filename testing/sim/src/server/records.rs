@@ -3,7 +3,9 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use iris_types::{CellId, UserId};
+use iris_store::Engine;
+use iris_types::placement::VnodeCount;
+use iris_types::{CellId, Timestamp, UserId};
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, Cell, CellError, ClusterId, Generation, Input, RestoredRemovals,
     Revocation, Revoked, read_restored, store_restored,
@@ -44,6 +46,20 @@ impl Server {
     }
 }
 
+/// Begins the next generation in restored data. It is above `used`.
+pub(super) fn take_next_generation(
+    engine: &Engine,
+    vnodes: VnodeCount,
+    now: Timestamp,
+    used: Generation,
+) -> Result<Generation, CellError> {
+    // The simulated server stores no such register at its start, so this one counts the vnodes that were claimed.
+    match Cell::read_or_create(engine, vnodes, ClusterId([1; 8]), now) {
+        Ok(_) | Err(CellError::OtherVnodeCount { .. }) => Cell::take_next_generation(engine, used),
+        Err(error) => Err(error),
+    }
+}
+
 impl World {
     /// Does what `iris restore` does with the disks of a backup: begins a generation, and has the `records` applied.
     pub(crate) fn begin_generation(&mut self, mut records: Vec<Revocation>) {
@@ -53,12 +69,7 @@ impl World {
         for storage in [&mut self.storage].into_iter().chain(&mut self.other_storages) {
             removals = removals.and_then(|_| {
                 let engine = storage.open(seed).map_err(anyhow::Error::msg)?.engine;
-                // The simulated server stores no such register at its start, so this one counts the vnodes that were claimed.
-                match Cell::read_or_create(&engine, self.server.vnodes, ClusterId([1; 8]), now) {
-                    Ok(_) | Err(CellError::OtherVnodeCount { .. }) => {}
-                    Err(error) => return Err(error.into()),
-                }
-                Cell::take_next_generation(&engine, Generation(0))?;
+                take_next_generation(&engine, self.server.vnodes, now, Generation(0))?;
                 store_restored(&engine, &records)?;
                 anyhow::Ok(read_restored(&engine)?)
             });

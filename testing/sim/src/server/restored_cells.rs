@@ -7,6 +7,7 @@ use iris_types::CellId;
 use iris_worker::rejoin::{Answerer, Link, Rejoin, RejoinError, Report, RestoreMark, RestoredCell};
 use iris_worker::{Input, SharedCache};
 
+use super::records::take_next_generation;
 use crate::storage::Storage;
 use crate::world::World;
 
@@ -36,15 +37,21 @@ impl World {
         copy
     }
 
-    /// Opens `disk` as the storage of a cell that is lost.
+    /// Opens `disk` as the storage of a cell that is lost, and begins a generation in it, as `iris restore` does.
     pub(crate) fn replace_disk(&mut self, cell: CellId, disk: SimDisk) {
         self.recorder.note(|| format!("cell {} is restored", cell.0));
         let seed = self.random.u64(..);
+        let now = self.wall(0);
         let storage = self.storage_of(cell);
         storage.disk = disk;
         storage.set_capacity(None);
         storage.restart(false);
-        match (storage.open(seed), &mut self.server.process) {
+        let opened = storage.open(seed).map_err(anyhow::Error::msg).and_then(|opened| {
+            let used = self.server.generation;
+            self.server.generation = take_next_generation(&opened.engine, self.server.vnodes, now, used)?;
+            Ok(opened)
+        });
+        match (opened, &mut self.server.process) {
             (Ok(opened), Some(process)) => process.opened[usize::from(cell.0)] = opened,
             (opened, _) => self.defect(|| format!("a restored cell does not open: {:?}", opened.err())),
         }
