@@ -395,10 +395,9 @@ fn group_whose_marker_a_restore_has_cost_is_closed_and_can_be_opened_again() {
     world.calm();
     say(&mut world, BOB, &target, "four");
     assert!(!has_marker(&mut world, group));
-    join(&mut world, CAROL, group);
+    world.calm();
     assert!(!world.server.groups[&group].policy.is_open());
 
-    change(&mut world, CAROL, group, GroupChange::Leave);
     change(&mut world, ALICE, group, GroupChange::SetOpen(true));
     say(&mut world, BOB, &target, "five");
     join(&mut world, CAROL, group);

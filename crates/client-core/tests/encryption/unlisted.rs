@@ -72,11 +72,10 @@ fn message_in_a_listed_chat_reads_no_device_list_after_a_restart() {
     say(&mut world, ALICE, &to("bob"), "one");
     world.calm();
     for (at, name, other) in [(ALICE, "alice", "bob"), (BOB, "bob", "alice")] {
-        say(&mut world, at, &to(other), "two");
         world.restart(at);
         world.calm();
         let before = world.server.keys[&user(name)].requests;
-        say(&mut world, at, &to(other), "three");
+        say(&mut world, at, &to(other), "two");
         assert_eq!(world.server.keys[&user(name)].requests, before);
     }
 }

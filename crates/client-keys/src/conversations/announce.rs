@@ -12,7 +12,8 @@ use iris_types::request::{ConversationPage, ListConversations, Request};
 use iris_types::{ConversationId, MembershipStatus, Target, Timestamp, UserId};
 
 use super::fields::encode;
-use super::state::Conversation;
+use super::halt::{Halt, Step};
+use super::state::{Conversation, Work};
 use super::tag::Tag;
 use super::{ANNOUNCE, ConversationKeys};
 use crate::context::Context;
@@ -60,8 +61,24 @@ impl Conversation {
         if self.listing != listing && matches!(self.target, Target::User(_)) {
             self.listing = listing;
             self.unsaved.listing = true;
+            self.planning.listed_at = None;
             self.outdate_unannounced_list();
         }
+    }
+
+    /// Reads the other user's device list once the conversation is listed. The next message then need not wait for that, which
+    /// it would for the whole of a cut between regions.
+    pub(super) fn check_listing(&mut self, w: &mut Work<'_>) -> Step {
+        let is_due = self.listing == Listing::Shown && self.admissions.is_some() && w.users.own().is_some();
+        let Some(user) = self.unannounced_user(w.me).filter(|_| is_due).cloned() else {
+            return Ok(()); // No message would read the list.
+        };
+        let since = *self.planning.listed_at.get_or_insert_with(|| w.users.moment());
+        if !w.users.read_since(&user, since, &mut w.cx) {
+            return Err(Halt::Server);
+        }
+        self.set_listing(Listing::Checked);
+        Ok(())
     }
 
     /// Has the other user's device list read again before the next message, unless they announce its changes here.

@@ -120,12 +120,11 @@ impl Conversation {
 
     /// Processes the admissions of another device's key event. If it has opened the group, this user's wish for a closed one ends.
     pub(super) fn marker_seen(&mut self, next: &Admissions) {
-        if !has_marker(next) || self.admissions.as_ref().is_some_and(has_marker) {
+        if has_marker(next) == self.admissions.as_ref().is_some_and(has_marker) {
             return;
         }
-        // This device may be catching up with an opening from before its inbox begins.
-        self.change_opening().lacks_earlier_askers = true;
-        if self.admissions.is_some() && self.opening.wish == Some(false) {
+        self.change_opening().must_read_roster = true;
+        if has_marker(next) && self.admissions.is_some() && self.opening.wish == Some(false) {
             self.change_opening().wish = None;
         }
     }
@@ -167,12 +166,14 @@ impl Conversation {
         }
     }
 
-    /// Reads the roster once after the marker has appeared. This device may be the only one that is online.
-    pub(super) fn read_earlier_askers(&mut self, w: &mut Work<'_>) -> Step {
-        if self.opening.lacks_earlier_askers {
+    /// Reads the roster once after the marker has appeared or gone. Somebody may have asked to join before this device's inbox
+    /// begins, or the server may still call the group open.
+    pub(super) fn follow_marker_change(&mut self, w: &mut Work<'_>) -> Step {
+        if self.opening.must_read_roster {
             let roster = self.roster(w)?;
             self.note_askers(w, &roster);
-            self.change_opening().lacks_earlier_askers = false;
+            self.close_without_marker(w, &roster)?;
+            self.change_opening().must_read_roster = false;
         }
         Ok(())
     }

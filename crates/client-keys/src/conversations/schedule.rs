@@ -235,9 +235,6 @@ impl Conversation {
         }
         match (&progress.write, self.planning.poll_at) {
             (Some(Ok(())), _) => {
-                if self.has_sends && self.listing == Listing::Shown {
-                    self.set_listing(Listing::Checked);
-                }
                 let has_read_lists =
                     std::mem::take(&mut self.has_sends) || self.unannounced_user(w.me).is_none();
                 self.planning.ready = has_read_lists.then_some(version);

@@ -320,6 +320,7 @@ impl Keys {
         {
             state.listing_shown();
             keys.touched.insert(conversation);
+            keys.due.insert(conversation);
         }
         if matches!(outcome, Outcome::Failed(_)) {
             return None;

@@ -58,6 +58,7 @@ impl Conversation {
                 rest: [Err(halt), Ok(()), Ok(()), Ok(())],
             };
         }
+        let listed = self.check_listing(w);
         let retried = self.retry_waiting(w);
         let mut turn = if self.is_following() { Ok(()) } else { self.await_turn(w) };
         let entered = if self.is_following() { Ok(()) } else { self.await_entry(w) };
@@ -71,7 +72,7 @@ impl Conversation {
         let mut write = self.has_to_write(w).then(|| entered.clone().and_then(|()| self.prepare_to_write(w)));
         // A message that the outbox is about to bring must not be reported as waiting.
         write.take_if(|_| self.is_put_off() && !self.is_asked_to_write());
-        let mut helped = self.answer_state_queries(w).and(self.read_earlier_askers(w));
+        let mut helped = self.answer_state_queries(w).and(self.follow_marker_change(w));
         if self.opening.unstored.turn == AdmissionTurn::NotPlanned && !self.opening.askers.is_empty() {
             turn = self.await_turn(w); // The roster has just shown them.
         }
@@ -93,7 +94,10 @@ impl Conversation {
             self.puts = 0;
             self.policy_changes = 0;
         }
-        Progress { write, rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed, turn] }
+        Progress {
+            write,
+            rest: [helped, retried.and_then(|()| self.waiting.pause()), replayed.and(listed), turn],
+        }
     }
 
     /// Ends all work after a final refusal of the server. A read of the key log begins again unless it was refused itself,
@@ -107,7 +111,7 @@ impl Conversation {
         self.roster.forget();
         self.end_turn();
         self.policy_changes = 0;
-        self.unsaved.opening |= std::mem::take(&mut self.opening.lacks_earlier_askers);
+        self.unsaved.opening |= std::mem::take(&mut self.opening.must_read_roster);
         self.opening.unstored.adding.clear();
         self.past.unstored = Default::default();
         // A closing has been reported as done, so no refusal ends it.

@@ -247,7 +247,7 @@ structs! {
     KnownRoots { trusted_up_to, hashes, headers; lost: Default::default() }
     KnownFloors { of, from, followed_from, is_complete, trail, remembered, undelivered }
     KnownUsers { users }
-    Opening { wish, askers, lacks_earlier_askers, is_asking; unstored: Default::default() }
+    Opening { wish, askers, must_read_roster, is_asking; unstored: Default::default() }
     Past { read_up_to, current, epochs; unstored: Default::default() }
     Signers { spans }
     KnownUser { identity, has_left_early, may_be_back }

@@ -15,8 +15,8 @@ pub(crate) struct Opening {
     pub(crate) wish: Option<bool>,
     /// Users who have asked to join, and of whom this device does not know yet that they have their keys.
     pub(crate) askers: BTreeSet<UserId>,
-    /// `true` until a device that has just found the marker has read who asked before that.
-    pub(crate) lacks_earlier_askers: bool,
+    /// `true` until the device has read the roster after another one has added or dropped the marker.
+    pub(crate) must_read_roster: bool,
     /// `true` while this device's own user waits to be let in.
     pub(crate) is_asking: bool,
     pub(crate) unstored: Unstored,
@@ -62,7 +62,7 @@ impl Opening {
 
     /// Returns `true` if somebody may be waiting for this device.
     pub(crate) fn has_askers(&self) -> bool {
-        self.lacks_earlier_askers || !self.askers.is_empty()
+        self.must_read_roster || !self.askers.is_empty()
     }
 }
 

@@ -25,6 +25,8 @@ pub(crate) struct Planning {
     pub(crate) since: Option<Moment>,
     /// The users whom a key event of this device has made members, each with the time after which their list is read once more.
     pub(crate) entered: BTreeMap<UserId, Moment>,
+    /// Time after which the other user's device list is read for a conversation that has just been listed.
+    pub(crate) listed_at: Option<Moment>,
     /// `true` while messages wait for the acceptance of a new identity that was not announced.
     pub(crate) awaits_acceptance: bool,
     /// `true` if a regular re-key is due.
