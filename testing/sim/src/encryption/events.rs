@@ -135,7 +135,6 @@ impl World {
                     kinds.entry(message.id).and_modify(|kind| *kind = message.body.kind());
                 }
                 device.undecrypted = device.undecrypted.saturating_sub(1);
-                self.note_reached(index, &message);
                 self.check_shown(index, &Sighting::of(&message));
             }
             EncryptionEvent::Summary { undecrypted, .. } => device.undecrypted = undecrypted,

@@ -6,7 +6,7 @@
 use iris_protocol::ServerFrame;
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
-use iris_types::{BodyKind, InboxEntry, InboxItem, InboxMessage, Seq};
+use iris_types::{InboxEntry, InboxItem, Seq};
 
 use super::people::Device;
 use super::{Check, Scenario};
@@ -40,13 +40,6 @@ impl World {
             if !has_reached && scenario.messages.was_member(message.conversation, &user, message.seq) {
                 scenario.unreached.insert((user.clone(), message.id));
             }
-        }
-    }
-
-    /// Records that the device `index` has decrypted a message late, for example after an agreement.
-    pub(super) fn note_reached(&mut self, index: usize, message: &InboxMessage) {
-        if message.body.kind() == BodyKind::DECRYPTED_TEXT {
-            self.encryption.unreached.remove(&(self.devices[index].user.clone(), message.id));
         }
     }
 }
