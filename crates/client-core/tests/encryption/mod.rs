@@ -28,6 +28,7 @@ mod lost_key_events;
 mod missing_keys;
 mod old_releases;
 mod open_groups;
+mod opening;
 mod prekeys;
 mod races;
 mod random;

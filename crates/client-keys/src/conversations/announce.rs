@@ -29,7 +29,8 @@ pub(super) struct Announcement {
     under_way: Vec<ConversationId>,
 }
 
-/// What a device knows about the place of a direct conversation in the other user's conversation list.
+/// Whether the other user of a direct conversation announces changes of their devices in it. They do so once it is in their
+/// conversation list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Listing {
     /// The conversation may be missing there.

@@ -10,7 +10,7 @@
 //! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `floors.rs`, `agree.rs`: the rights of a new identity over earlier messages.
 //! - `open_group.rs`, `handover.rs`: colleagues join by themselves, and members get a group's whole history.
-//! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
+//! - `re_key.rs`, `period.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `ciphertext.rs`, `receive.rs`, `history.rs`, `held.rs`, `encrypted.rs`, `decrypt.rs`, `kept.rs`: messages.
 //! - `content.rs`: content beyond plain text, and stubs.
@@ -43,6 +43,7 @@ mod marks;
 mod old_clients;
 mod open_group;
 mod own_box;
+mod period;
 mod put;
 mod re_key;
 mod readers;
