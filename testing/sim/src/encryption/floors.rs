@@ -188,6 +188,15 @@ impl Floors {
         rights.zip(self.epoch(message)).is_some_and(|(rights, epoch)| epoch < rights.first_readable())
     }
 
+    /// Returns `true` if a message is from before a user's identity, and an agreement had opened it to that identity by the key
+    /// epoch of `later`.
+    pub(super) fn is_agreed_by(&self, later: &Committed, message: &Committed, user: &UserId) -> bool {
+        let rights = self.epoch(later).and_then(|epoch| self.epochs.get(&epoch)?.get(user));
+        rights
+            .zip(self.epoch(message))
+            .is_some_and(|(rights, epoch)| (rights.reads..rights.edits).contains(&epoch))
+    }
+
     /// Returns `true` if a message has ever been below one of a user's floors, or if the user is admitted with another
     /// identity than `current`.
     pub(super) fn has_barred(&self, message: &Committed, user: &UserId, current: Option<ListMark>) -> bool {

@@ -104,6 +104,8 @@ pub(crate) struct Scenario {
     lost_floors: BTreeMap<ConversationId, Floors>,
     /// The messages that had not reached a user who has then started over.
     unreached: BTreeSet<(UserId, MessageId)>,
+    /// In each conversation, the last message that had reached a user at each of those times.
+    last_reached: BTreeSet<(UserId, MessageId)>,
     choices: Choices,
     /// The switches of the swarm that have had an effect.
     acted: BTreeSet<Switch>,

@@ -1,7 +1,10 @@
 //! Checks I6: no receipt covers a message that no device could open.
 //!
 //! A receipt stands for all messages up to a `seq`. So where a user has started over before a message had reached them, its
-//! author's line about the new keys has to name that message as not delivered.
+//! author's line about the new keys has to name that message as not delivered. That ends for good once a member has agreed, and a
+//! message from after the agreement has reached the user.
+
+use std::collections::BTreeMap;
 
 use iris_protocol::ServerFrame;
 use iris_protocol::batch::BatchItem;
@@ -21,6 +24,7 @@ impl World {
         if !scenario.devices[index].began_anew || scenario.devices[index].was_ready {
             return;
         }
+        let mut last_reached = BTreeMap::new();
         for message in scenario
             .messages
             .encrypted()
@@ -37,10 +41,16 @@ impl World {
                         .get(&message.id)
                         .is_some_and(|offset| *offset <= process.database.server_cursor())
             });
-            if !has_reached && scenario.messages.was_member(message.conversation, &user, message.seq) {
+            if has_reached {
+                let last = last_reached.entry(message.conversation).or_insert(message);
+                if last.seq < message.seq {
+                    *last = message;
+                }
+            } else if scenario.messages.was_member(message.conversation, &user, message.seq) {
                 scenario.unreached.insert((user.clone(), message.id));
             }
         }
+        scenario.last_reached.extend(last_reached.values().map(|message| (user.clone(), message.id)));
     }
 }
 
@@ -76,23 +86,27 @@ impl Scenario {
         for (user, id) in &self.unreached {
             let Some(message) = self.messages.encrypted().find(|it| it.id == *id) else { continue }; // A restore has lost it.
             let conversation = message.conversation;
+            let mut last_reached = self.messages.encrypted().filter(|later| {
+                later.conversation == conversation && self.last_reached.contains(&(user.clone(), later.id))
+            });
+            let floors = lists.floors.get(&conversation);
+            if last_reached.any(|later| floors.is_some_and(|it| it.is_agreed_by(later, message, user))) {
+                continue;
+            }
             let marks = self
                 .wire
                 .epoch_of(conversation, &message.body)
                 .map(|epoch| epoch.marks())
                 .unwrap_or_default();
             let is_closed = marks.iter().any(|(named, _)| named == user)
-                && lists.floors.get(&conversation).is_some_and(|floors| floors.hides_now(message, user));
+                && floors.is_some_and(|floors| floors.hides_now(message, user));
             let are_members = [user, &message.author].into_iter().all(|member| {
                 self.messages.is_member(conversation, member)
                     && !self.messages.is_member_after(conversation, member, message.seq)
             });
             // The author's own new identity gets no lines among messages that it cannot read.
-            let is_closed = is_closed
-                && !lists
-                    .floors
-                    .get(&conversation)
-                    .is_some_and(|floors| floors.hides_now(message, &message.author));
+            let is_closed =
+                is_closed && !floors.is_some_and(|floors| floors.hides_now(message, &message.author));
             let authors = self
                 .live_devices()
                 .into_iter()

@@ -245,6 +245,7 @@ impl Scenario {
             self.lost_floors = self.floors();
             // Repeated messages get other places, and a receipt may come between.
             self.unreached.clear();
+            self.last_reached.clear();
         }
         let lost = self.messages.cut(ends).into_iter().map(|message| {
             let readers = readers_of(self.wire.epoch_of(message.conversation, &message.body));
