@@ -34,7 +34,9 @@ impl World {
             let mut devices =
                 self.devices.iter().zip(&scenario.devices).filter(|(process, _)| process.user == user);
             let has_reached = devices.any(|(process, device)| {
-                process.database.messages().range(later.clone()).next().is_some()
+                // A device forgets its places in a restore, also those of messages that the server still has.
+                device.shown.contains_key(&message.id)
+                    || process.database.messages().range(later.clone()).next().is_some()
                     || device.last_shown.get(&message.conversation) >= Some(&message.seq)
                     || device
                         .stubs
