@@ -32,7 +32,7 @@ const WORKER: Example = Example { name: "message_cost", toggles: &["*message_cos
 const EDGE: Example =
     Example { name: "edge_message_cost", toggles: &["*EventLoop*::turn", "*FakeCore*::submit"] };
 
-/// Each budget is about 3 % above its count on x86-64, which `docs/reference/performance.md` has. Lower it after a gain.
+/// Each budget is at most 5 % above its count on x86-64, which `docs/reference/performance.md` has. Lower it after a gain.
 const BUDGETS: &[Budget] = &[
     Budget { example: WORKER, arguments: &["direct"], per_turn: 32, instructions_max: 17_400 },
     Budget { example: WORKER, arguments: &["direct"], per_turn: 1, instructions_max: 23_900 },

@@ -77,7 +77,7 @@ fn enqueue(
         state.queue.reserve_exact(1);
     }
     let (own_id, previous_id, is_change) = (LookupState::Unasked, LookupState::Unasked, command.is_change());
-    let pending = QueuedCommand {
+    let pending = state.queue.push_back_mut(QueuedCommand {
         number,
         caller,
         author,
@@ -89,9 +89,8 @@ fn enqueue(
         recipients: None,
         location: None,
         is_located: state.homes.is_none(),
-    };
+    });
     cx.loading.waiting_bytes += pending.bytes();
-    state.queue.push_back(pending);
     let (index, is_loading) = (state.queue.len() - 1, state.conversation.is_none());
     cx.loading.waiting += 1;
     // Members and message id are looked up now, and not one after the other when the command is the next one.

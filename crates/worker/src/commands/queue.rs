@@ -33,15 +33,8 @@ pub(crate) fn take_queued(
     place: usize,
 ) -> Option<QueuedCommand> {
     let queue = &mut vnodes.conversations.get_mut(slot)?.queue;
-    let pending = if place == 0 { queue.pop_front() } else { queue.remove(place) }?;
-    if queue.is_empty() {
-        // An empty queue still holds several times the memory of the rest of a conversation, and most conversations are
-        // idle.
-        let empty = std::mem::take(queue);
-        if empty.capacity() == 1 {
-            cx.loading.spare_queue = empty;
-        }
-    }
+    // A command is large. It is read in its place, so that it is copied only once.
+    let pending = queue.get(place)?;
     cx.loading.waiting = cx.loading.waiting.saturating_sub(1);
     cx.loading.waiting_bytes = cx.loading.waiting_bytes.saturating_sub(pending.bytes());
     for user in pending.pinned.iter().flatten().copied() {
@@ -49,7 +42,16 @@ pub(crate) fn take_queued(
             user.pins = user.pins.saturating_sub(1);
         }
     }
-    Some(pending)
+    if queue.len() > 1 {
+        return if place == 0 { queue.pop_front() } else { queue.remove(place) };
+    }
+    // An empty queue still holds several times the memory of the rest of a conversation, and most conversations are idle.
+    let mut queue = std::mem::take(queue);
+    if queue.capacity() > 1 {
+        return queue.pop_front();
+    }
+    cx.loading.spare_queue = queue;
+    cx.loading.spare_queue.pop_front()
 }
 
 impl Vnodes {

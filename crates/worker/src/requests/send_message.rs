@@ -195,7 +195,8 @@ fn commit_send(
     chunk: ChunkNumber,
 ) {
     cx.statistics.sends += 1;
-    if let Some(file) = event.body.attributes().file {
+    let attributes = event.body.attributes();
+    if let Some(file) = attributes.file {
         bind_file(vnodes, cx, slot, &caller.user, file, chunk);
     }
     cx.log.note_arrival(caller.arrived);
@@ -219,8 +220,8 @@ fn commit_send(
     // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox. Only the
     // entry tells when a message expires, and that it mentions all members.
     let replaces_entry = sent.durability == Durability::Quorum
-        && event.body.attributes().expires_at.is_none()
-        && !event.body.attributes().mentions_all
+        && attributes.expires_at.is_none()
+        && !attributes.mentions_all
         && !is_stand_in(caller.session);
     let own = author.filter(|_| replaces_entry);
     let is_own = |delivered: &DeliveredEntry| Some(delivered.slot) == own;
