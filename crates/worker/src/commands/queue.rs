@@ -33,7 +33,7 @@ pub(crate) fn take_queued(
     place: usize,
 ) -> Option<QueuedCommand> {
     let queue = &mut vnodes.conversations.get_mut(slot)?.queue;
-    // A command is large. It is read in its place, so that it is copied only once.
+    // A command is large. Reading it before it leaves the queue saves copies.
     let pending = queue.get(place)?;
     cx.loading.waiting = cx.loading.waiting.saturating_sub(1);
     cx.loading.waiting_bytes = cx.loading.waiting_bytes.saturating_sub(pending.bytes());
