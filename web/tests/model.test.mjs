@@ -98,6 +98,24 @@ test('the colours of people can be read on white, and white on them', () => {
   }
 });
 
+test('a line about the settings says what is new', async () => {
+  const { changeText, lastSettings } = await model('change');
+  const settings = (policy, open = false) => ({ type: 'change', change: 'policy', from: 'bob', policy, open });
+  const history = settings(['open_history']);
+  const open = settings(['open_history'], true);
+  const cases = [
+    [[], history, /new members see older messages$/],
+    [[settings([])], history, /new members see older messages$/],
+    [[history, { type: 'message' }], history, /showed the older messages to all members$/],
+    [[history], settings(['only_admins_write', 'open_history']), /changed what members may do$/],
+    [[history], open, /is open to all colleagues$/],
+    [[open], history, /is no longer open to all colleagues$/],
+    [[history, { type: 'lost' }], history, /new members see older messages$/],
+    [[history, { type: 'change', change: 'added', user: 'alice' }], history, /new members see older messages$/],
+  ];
+  for (const [earlier, change, words] of cases) assert.match(changeText(change, 'bob', 'alice', lastSettings(earlier, 'alice')), words);
+});
+
 test('half an emoji becomes a replacement character, whole ones stay', () => {
   assert.equal(wellFormed('cut \ud83d'), 'cut \uFFFD');
   assert.equal(wellFormed('\ude00 front'), '\uFFFD front');

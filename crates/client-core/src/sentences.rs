@@ -64,7 +64,8 @@ pub fn cannot_read(users: &[UserId]) -> String {
 
 #[must_use]
 pub fn lost(message: &LostMessage) -> String {
-    format!("the server has lost this message in a restore, and {}", message.cause)
+    let what = if message.is_deletion { "deletion" } else { "message" };
+    format!("the server has lost this {what} in a restore, and {}", message.cause)
 }
 
 #[must_use]

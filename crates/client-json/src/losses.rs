@@ -4,6 +4,7 @@ use iris_client_core::{ClientEvent, LostMessage, sentences};
 use iris_types::{ConversationId, HistoryEntry, Target, Timestamp, UserId};
 use serde::Serialize;
 
+use crate::event::is_false;
 use crate::{Chat, Content, Event, EventCodec};
 
 /// A message of this device that the server had acknowledged and has lost. Its recipients may have got it before.
@@ -19,6 +20,10 @@ pub struct Lost {
     pub sent_at: u64,
     #[serde(flatten)]
     pub content: Content,
+    /// `true` if it has deleted another message, which others may still have. Send it again to delete that once more.
+    #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub deletion: bool,
     /// The reason why the device has not repeated it. Later releases may add names.
     #[cfg_attr(test, ts(type = "'too_old' | 'readers_changed' | 'refused' | (string & {})"))]
     pub name: &'static str,
@@ -88,6 +93,7 @@ impl EventCodec {
             chat: self.chat(&lost.to),
             sent_at: lost.sent_at.0,
             content: lost.body.as_ref().map(Content::from).unwrap_or_default(),
+            deletion: lost.is_deletion,
             name: lost.cause.name(),
             reason: sentences::lost(lost),
         }

@@ -16,6 +16,7 @@ pub(crate) const WAYS: &str = "/resend sends it again, /discard forgets it.";
 /// Returns the text of a lost message, or words in its place.
 pub(crate) fn text(lost: &LostMessage) -> &str {
     match &lost.body {
+        Some(_) if lost.is_deletion => "(a deletion: others may still see the deleted message)",
         Some(body) => body.as_text().unwrap_or("(a message that is no text)"),
         None => "(this device no longer has the text)",
     }

@@ -30,6 +30,8 @@ export type Lost = With & Content & {
     outbox_number: number;
     id: string;
     sent_at: number;
+    /** `true` if it has deleted another message, which others may still have. Send it again to delete that once more. */
+    deletion?: boolean;
     /** The reason why the device has not repeated it. Later releases may add names. */
     name: 'too_old' | 'readers_changed' | 'refused' | (string & {});
     /** A sentence for the user. */

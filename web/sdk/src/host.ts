@@ -316,7 +316,8 @@ export class Host {
     const to = 'with' in message ? { to: message.with } : { group: message.group };
     const { text, kind = 0, bytes = '' } = message;
     const content = text === undefined ? { kind, bytes } : { text };
-    this.#queueEvent({ name: 'stored', value: { ...to, ...content, number, queued: false, failed: null } }, undefined, null);
+    const command = message.deletion ? { command: 'delete' as const } : {};
+    this.#queueEvent({ name: 'stored', value: { ...to, ...content, ...command, number, queued: false, failed: null } }, undefined, null);
     return number;
   }
 

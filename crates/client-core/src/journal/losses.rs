@@ -42,7 +42,7 @@ impl LostMessage {
         body: Option<Body>,
         cause: LossCause,
     ) -> Self {
-        Self { number, to, id, sent_at, body, durability: Durability::Quorum, cause }
+        Self { number, to, id, sent_at, body, durability: Durability::Quorum, cause, is_deletion: false }
     }
 
     fn end(&self) -> Option<(Timestamp, MessageNumber)> {
@@ -53,6 +53,8 @@ impl LostMessage {
     fn notice(&self) -> ClientEvent {
         let mut message = self.clone();
         if let Some(body) = &mut message.body {
+            // The body that is shown no longer tells it.
+            message.is_deletion = Draft::is_deletion(body);
             show(body);
         }
         ClientEvent::Lost(message)
@@ -80,6 +82,7 @@ impl LostMessage {
             durability: stored::read_durability(reader)?,
             cause: LossCause::ALL.get(usize::from(reader.u8()?)).copied().unwrap_or(LossCause::Refused),
             body: reader.flag()?.then(|| stored::read_body(reader)).transpose()?,
+            is_deletion: false,
         })
     }
 }

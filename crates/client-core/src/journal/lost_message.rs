@@ -17,6 +17,8 @@ pub struct LostMessage {
     pub body: Option<Body>,
     pub durability: Durability,
     pub cause: LossCause,
+    /// It has deleted another message, which others may still have. Its body is then nothing to show.
+    pub is_deletion: bool,
 }
 
 /// Reason why a device has not repeated a lost message. `Display` gives a part of a sentence for the user.

@@ -123,6 +123,8 @@ struct LostMessage {
     group: Option<String>,
     outbox_number: u64,
     text: Option<String>,
+    /// `true` if it has deleted another message, which others may still have.
+    deletion: Option<bool>,
     /// `too_old`, `readers_changed`, `upload_gone` or `refused`.
     name: String,
     reason: String,

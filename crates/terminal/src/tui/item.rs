@@ -20,8 +20,9 @@ pub(super) fn name(user: &UserId, me: &UserId) -> String {
     if user == me { t!("you") } else { user.to_string() }
 }
 
-/// Returns the item with its author. `encrypts` is `false` for a device without encryption.
-pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
+/// Returns the item with its author. `earlier` are the items before it, as far as they are at hand. `encrypts` is `false` for a
+/// device without encryption.
+pub(super) fn sentence(item: &Item, earlier: &[Item], me: &UserId, encrypts: bool) -> String {
     let author = name(&item.from, me);
     let own = item.from == *me;
     match &item.kind {
@@ -39,7 +40,7 @@ pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
             t!("timer-set", by = author, own = own, time = duration(*seconds))
         }
         ItemKind::Change(body) if let Ok(change) = Change::from_body(body) => {
-            describe_change(&change, &item.from, me)
+            describe_change(&change, &item.from, earlier, me)
         }
         ItemKind::Change(body) if let Ok(change) = HookChange::from_body(body) => {
             let name = change.hook().as_str();
@@ -80,7 +81,7 @@ pub(super) fn size(bytes: u64) -> String {
 }
 
 /// Describes a change of a group in a sentence such as "alice added bob".
-fn describe_change(change: &Change, by: &UserId, me: &UserId) -> String {
+fn describe_change(change: &Change, by: &UserId, earlier: &[Item], me: &UserId) -> String {
     let own = by == me;
     match change {
         Change::Created(title) => t!("change-created", by = by, own = own, title = title.as_str()),
@@ -96,10 +97,37 @@ fn describe_change(change: &Change, by: &UserId, me: &UserId) -> String {
         Change::Role(role, user) => {
             t!("change-role", by = by, own = own, user = user, is_me = user == me, role = role.name())
         }
-        Change::Policy(policy) if policy.is_open() => t!("change-opened", by = by, own = own),
-        Change::Policy(policy) if policy.allows(Policy::OPEN_HISTORY) => {
-            t!("change-history-open", by = by, own = own)
-        }
-        Change::Policy(_) => t!("change-policy", by = by, own = own),
+        Change::Policy(policy) => describe_policy(*policy, last_policy(earlier, me), by, own),
     }
+}
+
+/// Describes what is new in a policy. Without the one `before`, it says who reads the history, which matters most.
+fn describe_policy(policy: Policy, before: Option<Policy>, by: &UserId, own: bool) -> String {
+    let has_history = policy.allows(Policy::OPEN_HISTORY);
+    let had_history = before.is_some_and(|before| before.allows(Policy::OPEN_HISTORY));
+    match (before.is_some_and(Policy::is_open), policy.is_open()) {
+        (false, true) => t!("change-opened", by = by, own = own),
+        (true, false) => t!("change-closed", by = by, own = own),
+        // The server records a policy that is unchanged only when an admin shares the history.
+        _ if has_history && before == Some(policy) => t!("change-history-shared", by = by, own = own),
+        _ if has_history && !had_history => t!("change-history-open", by = by, own = own),
+        _ => t!("change-policy", by = by, own = own),
+    }
+}
+
+/// Returns the last policy among `items`. `None` if a later one may be missing: lost, removed, or from a time without `me`.
+fn last_policy(items: &[Item], me: &UserId) -> Option<Policy> {
+    for item in items.iter().rev() {
+        match &item.kind {
+            ItemKind::Lost | ItemKind::Removed => return None,
+            ItemKind::Change(body) => match Change::from_body(body) {
+                Ok(Change::Policy(policy)) => return Some(policy),
+                Ok(Change::Added(user)) if user == *me => return None,
+                Ok(Change::Joined) if item.from == *me => return None,
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+    None
 }

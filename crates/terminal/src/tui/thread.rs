@@ -184,7 +184,7 @@ impl Thread {
             self.has_asked = from == me;
         }
         self.preview_from = last.map(|item| item.from.clone());
-        self.preview = last.map(|item| sentence(item, me, true)).unwrap_or_default();
+        self.preview = last.map(|item| sentence(item, &[], me, true)).unwrap_or_default();
         if let Some(item) = last.filter(|item| item.kind != ItemKind::Lost) {
             self.last_at = item.sent_at;
         }

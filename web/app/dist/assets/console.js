@@ -163,6 +163,11 @@ message-send-again = Send again
 message-discard = Delete
 message-yours-of = Your message of { $time }
 message-lost-by-restore = Lost by the server, which was restored from a backup.
+deletion-yours-of = Your deletion of { $time }
+deletion-lost = Lost when the server was restored from a backup. Others may still see the message.
+deletion-lost-with-agreement = { deletion-lost } You can delete it once you have been given the earlier messages again.
+deletion-again = Delete it again
+deletion-leave = Leave it there
 message-copy-code = Copy the code
 message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
 ticks-waiting = Sending
@@ -1417,6 +1422,14 @@ change-policy-history = { $by ->
         [me] You
        *[other] { $who }
     } changed the settings: new members see older messages
+change-policy-shared = { $by ->
+        [me] You
+       *[other] { $who }
+    } showed the older messages to all members
+change-policy-closed = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the settings: the group is no longer open to all colleagues
 default-group-title = A group for everybody
 default-group-offer = With a group for everybody, no new colleague starts with an empty list.
 default-group-create = Create it
@@ -1997,6 +2010,11 @@ message-send-again = Send again
 message-discard = Delete
 message-yours-of = Your message of { $time }
 message-lost-by-restore = Lost by the server, which was restored from a backup.
+deletion-yours-of = Your deletion of { $time }
+deletion-lost = Lost when the server was restored from a backup. Others may still see the message.
+deletion-lost-with-agreement = { deletion-lost } You can delete it once you have been given the earlier messages again.
+deletion-again = Delete it again
+deletion-leave = Leave it there
 message-copy-code = Copy the code
 message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
 ticks-waiting = Sending
@@ -3251,6 +3269,14 @@ change-policy-history = { $by ->
         [me] You
        *[other] { $who }
     } changed the settings: new members see older messages
+change-policy-shared = { $by ->
+        [me] You
+       *[other] { $who }
+    } showed the older messages to all members
+change-policy-closed = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the settings: the group is no longer open to all colleagues
 default-group-title = A group for everybody
 default-group-offer = With a group for everybody, no new colleague starts with an empty list.
 default-group-create = Create it

@@ -53,6 +53,14 @@ change-policy-history = { $by ->
         [me] Du hast
        *[other] { $who } hat
     } die Einstellungen geändert: Neue Mitglieder sehen ältere Nachrichten
+change-policy-shared = { $by ->
+        [me] Du hast
+       *[other] { $who } hat
+    } die älteren Nachrichten für alle Mitglieder freigegeben
+change-policy-closed = { $by ->
+        [me] Du hast
+       *[other] { $who } hat
+    } die Einstellungen geändert: Die Gruppe ist nicht mehr für alle offen
 default-group-title = Eine Gruppe für alle
 default-group-offer = Mit einer Gruppe für alle beginnt niemand mit einer leeren Liste.
 default-group-create = Erstellen

@@ -53,6 +53,14 @@ change-policy-history = { $by ->
         [me] You
        *[other] { $who }
     } changed the settings: new members see older messages
+change-policy-shared = { $by ->
+        [me] You
+       *[other] { $who }
+    } showed the older messages to all members
+change-policy-closed = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the settings: the group is no longer open to all colleagues
 default-group-title = A group for everybody
 default-group-offer = With a group for everybody, no new colleague starts with an empty list.
 default-group-create = Create it

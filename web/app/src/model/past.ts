@@ -33,6 +33,11 @@ export function isBeforeNewKeys(chat: Chat, item: Item, me: string): boolean {
   return isClosed(item) && chat.keyChanges.value.some((change) => change.user === me && placeOfChange(change, [item]) > 0);
 }
 
+/** Returns `true` while the user has started over, and no member has given the earlier messages back. */
+export function isPastClosed(chat: Chat, me: string): boolean {
+  return chat.keyChanges.value.findLast(({ user }) => user === me)?.past_closed === true;
+}
+
 /**
  * Returns the number of the first items for which one line stands, because the user's new keys do not open them. All older
  * history is then closed, too.

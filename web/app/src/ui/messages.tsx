@@ -4,12 +4,14 @@ import type { Item, Lost as LostMessage, Outgoing, Refusal } from '@iris/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
+import { changeText, lastSettings, type Settings } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { explainCode } from '../model/errors.js';
 import { dayName, dayOf, fullTime, shortTime } from '../model/format.js';
 import { fileLabel } from '../model/gist.js';
 import { isLine, lineOf } from '../model/items.js';
 import type { Line } from '../model/lines.js';
+import { isPastClosed } from '../model/past.js';
 import { t } from '../model/words.js';
 import { Folded } from './blocks.js';
 import { Bubble, type BubbleProps } from './bubble.js';
@@ -25,16 +27,19 @@ export interface Place extends Pick<BubbleProps, 'opens' | 'closes'> {
   /** The line of a new day, or that of the unread messages, stands before the item. */
   day: boolean;
   unread: boolean;
+  /** For a change of the group's settings: those that it replaces. */
+  replaces: Settings | undefined;
 }
 
-export function placeOf(items: readonly Item[], at: number, firstUnread: Item | undefined): Place {
+export function placeOf(items: readonly Item[], at: number, firstUnread: Item | undefined, me: string): Place {
   const item = items[at];
   const after = items[at + 1];
   // Lost messages have no time.
   const dated = items.slice(0, at).findLast(({ type }) => type !== 'lost');
   const day = item !== undefined && item.type !== 'lost' && (!dated || dayOf(dated.sent_at) !== dayOf(item.sent_at));
   const unread = item === firstUnread;
-  return { day, unread, opens: unread || !isRun(items[at - 1], item), closes: after === firstUnread || !isRun(item, after) };
+  const replaces = item?.type === 'change' && item.change === 'policy' ? lastSettings(items.slice(0, at), me) : undefined;
+  return { day, unread, replaces, opens: unread || !isRun(items[at - 1], item), closes: after === firstUnread || !isRun(item, after) };
 }
 
 function isRun(one: Item | undefined, other: Item | undefined): boolean {
@@ -90,7 +95,7 @@ export function Separators({ app, chat, item, day, unread, lines }: Pick<BubbleP
 }
 
 export const Row = memo(
-  function Row({ day, unread, lines, ...props }: BubbleProps & Before): JSX.Element {
+  function Row({ day, unread, lines, replaces, ...props }: BubbleProps & Before & Pick<Place, 'replaces'>): JSX.Element {
     const { app, chat, item } = props;
     return (
       <>
@@ -100,7 +105,7 @@ export const Row = memo(
         ) : isLine(item) ? (
           <div class="change" data-key={item.key} data-seq={item.seq} title={item.type === 'lost' ? undefined : fullTime(item.sent_at)}>
             {item.type === 'timer' && <Icon name="timer" size={14} />}
-            {lineOf(item, app.user)}
+            {item.type === 'change' ? changeText(item, item.from, app.user, replaces) : lineOf(item, app.user)}
           </div>
         ) : chat.folds(item.from) && !props.isFound ? (
           <Folded chat={chat} item={item} opens={props.opens} />
@@ -110,7 +115,7 @@ export const Row = memo(
       </>
     );
   },
-  ['item', 'opens', 'closes', 'day', 'unread', 'lines', 'isFound', 'hasMenu', 'isTabStop', 'isTile'],
+  ['item', 'opens', 'closes', 'day', 'unread', 'lines', 'replaces', 'isFound', 'hasMenu', 'isTabStop', 'isTile'],
 );
 
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */
@@ -159,6 +164,31 @@ export function LostByServer({ app, message }: { app: App; message: LostMessage 
         )}
         <button type="button" class="link" onClick={() => void app.run(() => app.iris.discardLost(number))}>
           <Icon name="trash" size={14} /> {t('message-discard')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** An own deletion that the server has lost by a restore. The page still shows its target as deleted, so only this can repeat it. */
+export function LostDeletion({ app, chat, message }: { app: App; chat: Chat; message: LostMessage }): JSX.Element {
+  const { outbox_number: number, sent_at } = message;
+  // The server would refuse it, and it could not be tried again.
+  const mustWait = isPastClosed(chat, app.user);
+  return (
+    <div class="message is-own is-failed opens closes">
+      <div class="bubble">
+        <span class="bubble-other">{t('deletion-yours-of', { time: fullTime(sent_at) })}</span>
+      </div>
+      <div class="failure" role="status">
+        <span>{mustWait ? t('deletion-lost-with-agreement') : t('deletion-lost')}</span>
+        {!mustWait && (
+          <button type="button" class="link" onClick={() => void app.run(() => app.iris.sendAgain(number))}>
+            <Icon name="retry" size={14} /> {t('deletion-again')}
+          </button>
+        )}
+        <button type="button" class="link" onClick={() => void app.run(() => app.iris.discardLost(number))}>
+          {t('deletion-leave')}
         </button>
       </div>
     </div>

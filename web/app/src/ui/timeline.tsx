@@ -19,7 +19,7 @@ import { t } from '../model/words.js';
 import { Album } from './album.js';
 import { focusField } from './composer.js';
 import { Menu, type MenuRequest } from './menu.js';
-import { Lines, LostByServer, placeOf, Refused, Row, Separators } from './messages.js';
+import { Lines, LostByServer, LostDeletion, placeOf, Refused, Row, Separators } from './messages.js';
 import { IconButton } from './parts.js';
 import { rich } from './rich.js';
 import { useScrolling } from './scrolling.js';
@@ -51,7 +51,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const lastClosed = items[closed - 1];
   // One line may be about to stand for such items, so they do not show for a moment first.
   const isHeldBack = (item: (typeof items)[number]): boolean => isClosed(item) && chat.awaitsKeyChanges.value;
-  const places = items.map((_, at) => placeOf(items, at, firstUnread));
+  const places = items.map((_, at) => placeOf(items, at, firstUnread, app.user));
   const rowAt = (at: number, isTile: boolean) => {
     const item = items[at];
     const place = places[at];
@@ -171,9 +171,13 @@ function Bottom({ app, chat }: Props): JSX.Element {
   return (
     <>
       {wait && <Wait app={app} chat={chat} wait={wait} />}
-      {chat.lost.value.map((message) => (
-        <LostByServer key={message.outbox_number} app={app} message={message} />
-      ))}
+      {chat.lost.value.map((message) =>
+        message.deletion ? (
+          <LostDeletion key={message.outbox_number} app={app} chat={chat} message={message} />
+        ) : (
+          <LostByServer key={message.outbox_number} app={app} message={message} />
+        ),
+      )}
       {waiting.filter(isMessage).map((outgoing) => outgoing.failed && <Refused key={outgoing.number} app={app} outgoing={outgoing} refusal={outgoing.failed} />)}
       {chat.typing.value.size > 0 && (
         <div class="message opens closes">

@@ -25,7 +25,14 @@ const VOTERS_SHOWN: usize = 5;
 /// Indentation of quotes and reactions, which begin where the author's name does.
 const MARGIN: &str = "       ";
 
-pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize) -> Vec<Line<'static>> {
+/// `earlier` are the items that stand before `item`.
+pub(super) fn item_lines(
+    app: &App,
+    thread: &Thread,
+    item: &Item,
+    earlier: &[Item],
+    columns: usize,
+) -> Vec<Line<'static>> {
     let time = app.calendar.clock(item.sent_at);
     if let ItemKind::Change(body) = &item.kind
         && let Ok(HookChange::Notice(name, text)) = HookChange::from_body(body)
@@ -37,7 +44,7 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
         );
     }
     let Some(content) = item.message() else {
-        let mut sentence = one_line(&sentence(item, &app.me, !app.encryption.is_off));
+        let mut sentence = one_line(&sentence(item, earlier, &app.me, !app.encryption.is_off));
         if item.is_doubtful {
             sentence += &remark(BodyKind::DOUBTFUL_TEXT, true);
         }

@@ -143,7 +143,8 @@ impl Blocks<'_> {
             lines.push(separator(&t!("unread"), columns).fg(Color::Green));
         }
         let is_selected = app.view.selected.as_ref() == Some(&item.key);
-        let own = item_lines(app, thread, item, columns).into_iter();
+        let before = self.items.get(..index).unwrap_or_default();
+        let own = item_lines(app, thread, item, before, columns).into_iter();
         lines.extend(own.map(|line| if is_selected { line.reversed() } else { line }));
         lines
     }

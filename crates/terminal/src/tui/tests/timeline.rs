@@ -2,6 +2,7 @@
 
 use iris_client::{Hit, Quote, QuoteState, Reaction, Reference, SearchBatch};
 use iris_client_core::Draft;
+use iris_types::Policy;
 use iris_types::limits::SCREEN_MESSAGES_MAX;
 use iris_types::request::Request;
 use ratatui::style::Modifier;
@@ -293,6 +294,29 @@ fn no_quote_reaction_or_hit_drives_the_terminal() {
     batch.hits.push(Hit::new(user("bob").into(), direct("bob"), screen.timeline[&direct("bob")][0].clone()));
     screen.app.event(ClientEvent::Timeline(TimelineNotice::Found { query: QueryNumber(999), batch }));
     check(&mut screen, 2);
+}
+
+#[test]
+fn line_about_the_policy_says_what_is_new() {
+    let history = Policy::OPEN_HISTORY;
+    let quiet = history.with(Policy::ONLY_ADMINS_WRITE);
+    let policy = Change::Policy;
+    for (changes, words) in [
+        (vec![policy(history)], "new members see older messages"),
+        (vec![policy(Policy::default()), policy(history)], "new members see older messages"),
+        (vec![policy(history), policy(history)], "showed the older messages to all members"),
+        (vec![policy(history), policy(quiet)], "changed what the group allows"),
+        (vec![policy(history), policy(history.with_openness(true))], "it is open to all colleagues"),
+        (vec![policy(history.with_openness(true)), policy(history)], "no longer open to all colleagues"),
+        (vec![policy(history), Change::Added(user("alice")), policy(history)], "see older messages"),
+    ] {
+        let entries = (1..).zip(&changes).map(|(seq, made)| entry(seq, "bob", 1, change(made)));
+        let screen = with_bob(entries.collect());
+        let items = &screen.timeline[&direct("bob")];
+        let (last, earlier) = items.split_last().unwrap();
+        let line = crate::tui::item::sentence(last, earlier, &user("alice"), true);
+        assert!(line.ends_with(words), "{changes:?}: {line}");
+    }
 }
 
 #[test]
