@@ -94,8 +94,9 @@ fn events_about_losses() -> Vec<Event> {
         vec![ClientEvent::BroughtBack { group: GROUP, user: user("bob"), at, is_encrypted: true }];
     for (with, kind) in [(Target::Group(GROUP), BodyKind::TEXT), (user("bob").into(), BodyKind(9))] {
         let body = Body::new(kind, "hi".into()).unwrap();
-        let lost =
+        let mut lost =
             LostMessage::new(MessageNumber(1), with.clone(), id, at, Some(body.clone()), LossCause::TooOld);
+        lost.is_deletion = kind != BodyKind::TEXT;
         let entry = HistoryEntry { seq: Seq(2), id, from: user("bob"), sent_at: at, body };
         losses.extend([
             ClientEvent::Lost(lost),
