@@ -129,3 +129,19 @@ test('an unread message is news, also if the list of chats has named it first', 
   chat.take({ conversation: 'c', with: 'bob', seq: 3, read: 1, unread: 2, last: { from: 'bob', text: 'third' } });
   assert.deepEqual([1, 2, 3, 4].map((seq) => chat.isNews(seq)), [false, true, true, true]);
 });
+
+test('a list of chats that was asked for before a change of a flag does not undo it', async () => {
+  const { Chat } = await model('chat');
+  const line = { conversation: 'c', with: 'bob', seq: 0, read: 0, unread: 0, muted: false, pinned: false, archived: false, blocked: false };
+  const changes = [(chat) => chat.changeFlag(chat.muteEnd, Number.POSITIVE_INFINITY), (chat) => chat.flag({ ...line, muted: true })];
+  for (const change of changes) {
+    const chat = new Chat('bob', undefined);
+    change(chat);
+    chat.take(line);
+    chat.recall(line);
+    assert.equal(chat.muted.value, true);
+    chat.newerFlags.clear();
+    chat.take(line);
+    assert.equal(chat.muted.value, false);
+  }
+});

@@ -40,6 +40,8 @@ export function canDelete(app: App, chat: Chat, item: Item): boolean {
 export async function setBlock(app: App, user: string, on: boolean): Promise<void> {
   await (on ? app.iris.block(user) : app.iris.unblock(user));
   noteBlock(user, on);
+  const chat = [...app.chats.value.values()].find((other) => other.user === user);
+  chat?.newerFlags.add(chat.blocked);
 }
 
 /** Adds a reaction of the user, or takes it back if it is there. */

@@ -309,6 +309,7 @@ export class App {
   }
 
   async #refresh(): Promise<void> {
+    for (const chat of this.chats.value.values()) chat.newerFlags.clear();
     try {
       const items = await this.iris.conversations();
       batch(() => {

@@ -1,6 +1,6 @@
 /** One chat: what the list shows of it, and its timeline. */
 
-import { computed, signal, type Signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type {
   BroughtBack,
   ChatSummary,
@@ -80,6 +80,8 @@ export class Chat {
   readonly mentionsMuted = signal(false);
   readonly pinned = signal(false);
   readonly archived = signal(false);
+  /** The flags that have changed since the list of chats was asked for. That list may have older values of them. */
+  readonly newerFlags = new Set<ReadonlySignal<unknown>>();
   readonly blocked = computed(() => this.user !== undefined && isBlocked(this.user));
   /** Blocked members whose messages the user has asked to see, until the chat is left. */
   readonly unfolded = signal<ReadonlySet<string>>(new Set());
@@ -226,7 +228,7 @@ export class Chat {
     this.standing.value = stored.standing;
     this.lastSeq.value = Math.max(this.lastSeq.value, stored.seq);
     this.readOnServer(stored.read, stored.unread);
-    this.flag(stored);
+    this.#takeFlags(stored);
     this.newest.value ??= { item: stored.last, upTo: stored.last?.seq ?? 0 };
   }
 
@@ -278,7 +280,7 @@ export class Chat {
     if ('group' in item) this.name.value = harmless(item.name);
     this.standing.value = item.standing;
     this.readOnServer(item.read, item.unread);
-    this.flag(item);
+    this.#takeFlags(item);
     const { last, seq } = item;
     if (seq > (this.last.value?.seq ?? 0)) this.last.value = { seq, ...last };
   }
@@ -300,13 +302,29 @@ export class Chat {
     this.typing.value = new Set();
   }
 
-  flag({ muted, muted_until = Number.POSITIVE_INFINITY, mentions_muted, marked_unread, pinned, archived, blocked }: Flags): void {
-    this.muteEnd.value = muted ? muted_until : 0;
-    this.markedUnread.value = marked_unread === true;
-    this.mentionsMuted.value = mentions_muted === true;
-    this.pinned.value = pinned;
-    this.archived.value = archived;
-    if (this.user !== undefined) noteBlock(this.user, blocked);
+  /** Takes the flags that the server tells after a change. */
+  flag(flags: Flags): void {
+    this.newerFlags.clear();
+    this.#takeFlags(flags);
+    for (const flag of [this.muteEnd, this.markedUnread, this.mentionsMuted, this.pinned, this.archived, this.blocked]) this.newerFlags.add(flag);
+  }
+
+  /** Sets one of this chat's flags, which this page has changed. */
+  changeFlag<Value>(flag: Signal<Value>, value: Value): void {
+    this.newerFlags.add(flag);
+    flag.value = value;
+  }
+
+  #takeFlags({ muted, muted_until = Number.POSITIVE_INFINITY, mentions_muted, marked_unread, pinned, archived, blocked }: Flags): void {
+    const take = <Value>(flag: Signal<Value>, value: Value): void => {
+      if (!this.newerFlags.has(flag)) flag.value = value;
+    };
+    take(this.muteEnd, muted ? muted_until : 0);
+    take(this.markedUnread, marked_unread === true);
+    take(this.mentionsMuted, mentions_muted === true);
+    take(this.pinned, pinned);
+    take(this.archived, archived);
+    if (this.user !== undefined && !this.newerFlags.has(this.blocked)) noteBlock(this.user, blocked);
   }
 
   /** How far the others are; never moves back. */

@@ -14,12 +14,12 @@ let searching: Promise<unknown> = Promise.resolve();
 export async function markUnread(app: App, chat: Chat): Promise<void> {
   if (!(await app.run(() => app.iris.flag(chat.target, { mark_unread: true })))) return;
   if (app.open.value === chat) app.openChat(undefined);
-  chat.markedUnread.value = true;
+  chat.changeFlag(chat.markedUnread, true);
 }
 
 export async function clearUnreadMark(iris: Iris, chat: Chat): Promise<void> {
   if (!chat.markedUnread.value) return;
-  chat.markedUnread.value = false;
+  chat.changeFlag(chat.markedUnread, false);
   // After a failure the server's next list brings the mark back.
   await iris.flag(chat.target, { mark_unread: false }).catch(() => undefined);
 }

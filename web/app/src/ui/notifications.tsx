@@ -87,7 +87,7 @@ export function MentionSwitch({ app, chat }: { app: App; chat: Chat }) {
   if (!chat.muted.value) return null;
   const set = (on: boolean): void => {
     const done = (): void => {
-      chat.mentionsMuted.value = !on;
+      chat.changeFlag(chat.mentionsMuted, !on);
     };
     app.iris.flag(chat.target, { mute_mentions: !on }).then(done, (error: unknown) => say(explain(error)));
   };

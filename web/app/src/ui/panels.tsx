@@ -194,8 +194,8 @@ function Info({ app, close }: { app: App; close: () => void }) {
   const flag = (flags: { pin?: boolean; archive?: boolean }) =>
     void app.run(async () => {
       await app.iris.flag(chat.target, flags);
-      chat.pinned.value = flags.pin ?? chat.pinned.value;
-      chat.archived.value = flags.archive ?? chat.archived.value;
+      if (flags.pin !== undefined) chat.changeFlag(chat.pinned, flags.pin);
+      if (flags.archive !== undefined) chat.changeFlag(chat.archived, flags.archive);
     });
   const block = (on: boolean) => void app.run(() => setBlock(app, chat.user ?? '', on));
   return (

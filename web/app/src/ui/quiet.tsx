@@ -52,7 +52,7 @@ export function MuteSetting({ app, chat }: { app: App; chat: Chat }): JSX.Elemen
   const muteUntil = (end: number): void =>
     void app.run(async () => {
       await app.iris.flag(chat.target, end > 0 && Number.isFinite(end) ? { mute_until: end } : { mute: end > 0 });
-      chat.muteEnd.value = end;
+      chat.changeFlag(chat.muteEnd, end);
     });
   const end = chat.muteEnd.value;
   // A server without quiet hours knows no end of a mute either.
