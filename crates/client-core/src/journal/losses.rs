@@ -53,7 +53,7 @@ impl LostMessage {
     fn notice(&self) -> ClientEvent {
         let mut message = self.clone();
         if let Some(body) = &mut message.body {
-            // The body that is shown no longer tells it.
+            // This comes first, because `show` replaces the body of a deletion by a placeholder.
             message.is_deletion = Draft::is_deletion(body);
             show(body);
         }

@@ -17,7 +17,7 @@ pub struct LostMessage {
     pub body: Option<Body>,
     pub durability: Durability,
     pub cause: LossCause,
-    /// It has deleted another message, which others may still have. Its body is then nothing to show.
+    /// `true` in the event of a lost deletion, whose target others may still have. `body` is then only a placeholder.
     pub is_deletion: bool,
 }
 

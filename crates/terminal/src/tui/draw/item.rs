@@ -25,7 +25,7 @@ const VOTERS_SHOWN: usize = 5;
 /// Indentation of quotes and reactions, which begin where the author's name does.
 const MARGIN: &str = "       ";
 
-/// `earlier` are the items that stand before `item`.
+/// Returns the lines of `item`. `earlier` are the items before it, with which a change of the policy is compared.
 pub(super) fn item_lines(
     app: &App,
     thread: &Thread,
