@@ -106,7 +106,7 @@ test('a line about the settings says what is new', async () => {
   const cases = [
     [[], history, /new members see older messages$/],
     [[settings([])], history, /new members see older messages$/],
-    [[history, { type: 'message' }], history, /showed the older messages to all members$/],
+    [[history, { type: 'message' }], history, /shared the older messages with the group$/],
     [[history], settings(['only_admins_write', 'open_history']), /changed what members may do$/],
     [[history], open, /is open to all colleagues$/],
     [[open], history, /is no longer open to all colleagues$/],

@@ -163,7 +163,7 @@ test('an admin shows the older messages to a present member', LIMIT, async (t) =
   await assertAccessible(sven, 'share the history');
   await button(sven, 'Show older messages').click();
   await waitForText(tina, 'Before Tina');
-  await tina.locator('.change', { hasText: 'Sven Koch showed the older messages to all members' }).waitFor();
+  await tina.locator('.change', { hasText: 'Sven Koch shared the older messages with the group' }).waitFor();
   assert.equal(await tina.locator('.change', { hasText: 'Sven Koch changed the settings: new members see older messages' }).count(), 1);
   await assertAccessible(tina, 'the shared history');
 });

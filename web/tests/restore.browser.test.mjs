@@ -117,7 +117,7 @@ test('a deletion that rested on a lost agreement is shown as lost, and works aga
 
   await organisation.restore();
   await inChat(bob, 'Alice', async (page) => {
-    await page.getByText('You can delete it once you have been given the earlier messages again.').waitFor();
+    await page.getByText('You can delete it only if somebody gives you the earlier messages.').waitFor();
     assert.equal(await page.getByRole('button', { name: 'Delete it again' }).count(), 0);
     await bob.picture('lost deletion');
     await page.evaluate(AXE);

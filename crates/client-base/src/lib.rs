@@ -47,9 +47,9 @@ pub use clock::{Lead, Now, ServerClock, new_message_id};
 pub use content::{
     Content, ContentError, Deletion, Details, Draft, FileInfo, FileOpener, FileSealer, NoticeBlock,
     NoticeSection, Piece, Poll, Reference, ShownNotice, clean_file_name, has_ended, is_all, is_custom,
-    is_forwarded, is_hidden, is_no_key_after_loss, is_relation, limit_of, link_pieces, mark_mentions_of_all,
-    marked_as_doubtful, member_named, mentioned, mentions, no_key_after_loss, picture_type, pieces,
-    placeholder, poll_of, resolve_mentions, safe_media_type, show, show_as,
+    is_forwarded, is_hidden, is_relation, limit_of, link_pieces, mark_mentions_of_all, marked_as_doubtful,
+    member_named, mentioned, mentions, picture_type, pieces, placeholder, poll_of, resolve_mentions,
+    safe_media_type, show, show_as,
 };
 pub use defect::defect;
 pub use failure::Failure;

@@ -394,7 +394,10 @@ impl ClientCore {
         let content = self.sent_content(&unsent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
         let to = unsent.to;
-        let body = content.or(decrypted).unwrap_or(unsent.body);
+        let mut body = content.or(decrypted).unwrap_or(unsent.body);
+        if let Some(encryption) = &self.encryption {
+            body = encryption.keys.with_own_signer(body);
+        }
         self.conversations.learn(conversation, to.clone());
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
         self.content_seen(conversation, &message.from, id, &message.body, now);

@@ -8,7 +8,7 @@ use iris_client_base::{MessageName, MessageNumber};
 use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::{
     Attributes, Body, BodyKind, ConversationId, ConversationTitle, Flags, GroupTitle, HistoryEntry,
-    MembershipStatus, MessageId, Offset, Seq, Target, Timestamp, UserId,
+    KeyPrefix, MembershipStatus, MessageId, Offset, Seq, Target, Timestamp, UserId,
 };
 
 const VERSION: u8 = 1;
@@ -71,6 +71,7 @@ values! {
     Seq: |v, w| w.u64(v.0), |r| r.u64().map(Seq);
     Offset: |v, w| w.u64(v.0), |r| r.u64().map(Offset);
     Timestamp: |v, w| w.u64(v.0), |r| r.u64().map(Timestamp);
+    KeyPrefix: |v, w| w.u64(v.0), |r| r.u64().map(KeyPrefix);
     MessageNumber: |v, w| w.u64(v.0), |r| r.u64().map(MessageNumber);
     ConversationId: |v, w| w.bytes(&v.0), |r| r.conversation();
     MessageId: |v, w| w.bytes(&v.to_bytes()), |r| MessageId::from_bytes(*r.array()?).map_err(|_| r.malformed());

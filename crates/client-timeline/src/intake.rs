@@ -12,7 +12,7 @@ use iris_types::limits::{
 };
 use iris_types::{
     Change, ConversationId, ConversationState, ConversationTitle, HistoryEntry, MembershipStatus, Offset,
-    Policy, Seq, Target, Timestamp,
+    Policy, Seq, Signer, Target, Timestamp,
 };
 
 use super::chat::{Chat, Range};
@@ -111,10 +111,18 @@ impl Arrival {
     }
 }
 
+/// First byte of the signer, which may follow a message. No arrival begins with it.
+const SIGNER: u8 = 10;
+
 impl Field for Arrival {
     fn put(&self, writer: &mut Writer) {
         match self {
-            Self::Message(message) => message.put(writer.u8(0)),
+            Self::Message(message) => {
+                message.put(writer.u8(0));
+                if let Some(signer) = message.entry.body.signer().and_then(Signer::known) {
+                    signer.put(writer.u8(SIGNER));
+                }
+            }
             Self::OwnEntry(name, facts) => {
                 name.put(writer.u8(1));
                 facts.put(writer);
@@ -135,7 +143,14 @@ impl Field for Arrival {
 
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
         Ok(match reader.u8()? {
-            0 => Self::Message(Field::get(reader)?),
+            0 => {
+                let mut message = ArrivedMessage::get(reader)?;
+                if reader.rest().starts_with(&[SIGNER]) {
+                    reader.u8()?;
+                    message.entry.body = message.entry.body.with_signer(Signer::Known(Field::get(reader)?));
+                }
+                Self::Message(message)
+            }
             1 => Self::OwnEntry(Field::get(reader)?, Field::get(reader)?),
             2 => Self::Listed(Field::get(reader)?),
             3 => Self::State(Field::get(reader)?),

@@ -1,8 +1,10 @@
 //! Takes single messages into the table: items, relations and stubs. A message may come again, and in any order.
 
-use iris_client_base::{Content, ErasedMessage, MessageName, Reference, is_hidden, limit_of, placeholder};
+use iris_client_base::{
+    Content, ErasedMessage, MessageName, Reference, is_hidden, limit_of, marked_as_doubtful, placeholder,
+};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{BodyKind, ConversationId, Seq, Target};
+use iris_types::{BodyKind, ConversationId, Seq, Signer, Target};
 
 use super::keys::{self, ITEM, OWN, STUB};
 use super::relations::{Deletion, Relations, Revision};
@@ -28,6 +30,9 @@ impl Transaction<'_> {
         if before.is_expired {
             return self.erase(&name, seq, Some(&message));
         }
+        if is_recheck && message.entry.body.signer().is_some_and(|it| it.may_be_lost(before.signer)) {
+            self.doubt_copy(&name, &before);
+        }
         let is_former = before.place.is_some_and(|(base, _)| base != self.head.base);
         let message = if is_former { self.meet_again(&name, &before, message) } else { Some(message) };
         let Some(message) = message else { return }; // It is no item.
@@ -50,6 +55,20 @@ impl Transaction<'_> {
         }
         for (_, relation) in deferred.into_iter().flatten().filter(|(of, _)| *of == base) {
             self.take(conversation, Message::new(relation, None, self.head.epoch), false);
+        }
+    }
+
+    /// Marks what the device has kept of a message whose signature it cannot read again: a text, an edit or a reaction.
+    fn doubt_copy(&mut self, name: &MessageName, named: &Named) {
+        if let Some(target) = &named.target {
+            let mut of_target = self.named(target);
+            if of_target.relations.doubt(&name.from, name.id) {
+                self.relations_changed(target, of_target);
+            }
+        } else if let Some(stored) = named.seq(self.head.base).and_then(|seq| self.message(ITEM, name, seq)) {
+            let mut marked = stored.clone();
+            marked.entry.body = marked_as_doubtful(marked.entry.body);
+            self.put_item(name, &marked, Some(&stored));
         }
     }
 
@@ -117,11 +136,12 @@ impl Transaction<'_> {
         self.announce(conversation, Some((message.key(), true)));
     }
 
-    /// Records the place of a message, and deletes its stub. Returns `false` if a message of this name is elsewhere, and
+    /// Records the place and the signer of a message, and deletes its stub. Returns `false` if a message of this name is elsewhere, and
     /// keeps the name. A readable message takes the name from a forged one.
     fn claim_name(&mut self, arrived: &mut Arrived<'_>, message: &Message) -> bool {
         let seq = message.entry.seq;
         let is_readable = !message.is_stub() && Legibility::of(&message.entry.body) == Legibility::Readable;
+        let signer = message.entry.body.signer().and_then(Signer::known).filter(|_| is_readable);
         let named = &mut *arrived.named;
         match named.seq(self.head.base) {
             Some(known) if known == seq => {
@@ -129,11 +149,14 @@ impl Transaction<'_> {
                     self.delete(keys::numbered(STUB, arrived.name.conversation, seq.0));
                 }
                 named.is_readable |= is_readable;
+                named.signer = named.signer.or(signer);
             }
             Some(_) if named.is_readable || !is_readable => return false,
             _ => {
                 named.place = Some((self.head.base, seq));
                 named.is_readable = is_readable;
+                // After a restore, a renewed key may have signed the message again. A kept copy has no signer.
+                named.signer = signer.or(named.signer);
             }
         }
         true
@@ -149,7 +172,7 @@ impl Transaction<'_> {
         if is_early || self.is_clock_disputed && !(is_known && arrived.named.is_readable) {
             self.note_stub(arrived.name.conversation, seq);
         }
-        // The server has nothing left to check, so the item is not fetched again for the same doubt.
+        // Only the stored signer can be checked, so the item is not fetched again for the same doubt.
         if let Some(stored) =
             arrived.occupant.as_ref().filter(|it| arrived.is_recheck && it.has_name(arrived.name))
         {

@@ -49,17 +49,18 @@ pub(super) struct Deletion {
 record!(Revision { by, id, seq, base, version, is_doubtful, texts });
 record!(Deletion { by, unconfirmed, is_doubtful });
 
-/// The relations are the last field of their rows. They end early if the rest is empty, as those of release 0.3 do.
+/// The relations end early if the rest of them is empty, as those of release 0.3 do. [`Relations::put_whole`] leaves room for
+/// fields behind them.
 impl Field for Relations {
     fn put(&self, writer: &mut Writer) {
+        if !self.deferred.is_empty() {
+            return self.put_whole(writer);
+        }
         self.edits.put(writer);
         self.reactions.put(writer);
         self.deletions.put(writer);
-        if !self.doubted.is_empty() || !self.deferred.is_empty() {
+        if !self.doubted.is_empty() {
             self.doubted.put(writer);
-        }
-        if !self.deferred.is_empty() {
-            self.deferred.put(writer);
         }
     }
 
@@ -90,6 +91,14 @@ impl Revision {
 }
 
 impl Relations {
+    pub(super) fn put_whole(&self, writer: &mut Writer) {
+        self.edits.put(writer);
+        self.reactions.put(writer);
+        self.deletions.put(writer);
+        self.doubted.put(writer);
+        self.deferred.put(writer);
+    }
+
     /// Adds an edit of the message's author. If there are more than one deletion can name, it drops and returns the oldest.
     /// It keeps the last one beyond doubt, so that a thief cannot push it out.
     pub(super) fn add_edit(&mut self, mut edit: Revision, is_recheck: bool) -> Option<Revision> {
@@ -151,6 +160,13 @@ impl Relations {
     /// Returns `true` if a deletion in doubt marks the message.
     pub(super) fn has_doubted_deletion(&self) -> bool {
         self.doubted.iter().any(|deletion| deletion.unconfirmed.is_none())
+    }
+
+    /// Marks the edit or reaction with this author and id as doubtful. Returns `true` if that is new.
+    pub(super) fn doubt(&mut self, by: &UserId, id: MessageId) -> bool {
+        let mut revisions = self.edits.iter_mut().chain(&mut self.reactions);
+        let revision = revisions.find(|revision| revision.id == id && revision.by == *by);
+        revision.is_some_and(|revision| !std::mem::replace(&mut revision.is_doubtful, true))
     }
 
     /// Removes the edit or reaction with this author and id.

@@ -1,8 +1,8 @@
 //! The stored values about single messages, and the head of the timeline.
 
-use iris_client_base::{Content, MessageName, MessageNumber, is_no_key_after_loss, marked_as_doubtful};
+use iris_client_base::{Content, MessageName, MessageNumber};
 use iris_e2ee::{Malformed, Reader, Writer};
-use iris_types::{Body, BodyKind, ConversationId, HistoryEntry, Offset, Seq, Timestamp};
+use iris_types::{Body, BodyKind, ConversationId, HistoryEntry, KeyPrefix, Offset, Seq, Timestamp};
 
 use super::fields::{Field, record};
 use super::relations::Relations;
@@ -47,6 +47,8 @@ pub(super) struct Named {
     /// `true` if the message was erased when it expired. It never returns.
     pub(super) is_expired: bool,
     pub(super) relations: Relations,
+    /// The device that has signed the message. Release 0.3 has not stored it.
+    pub(super) signer: Option<KeyPrefix>,
 }
 
 /// A message that has to be erased at the time in its key.
@@ -56,8 +58,36 @@ pub(super) struct Expiry {
 }
 
 record!(Message { entry, number, expires_at, epoch, relations });
-record!(Named { place, is_readable, target, removed_at, is_expired, relations });
 record!(Expiry { name, place });
+
+impl Field for Named {
+    fn put(&self, writer: &mut Writer) {
+        self.place.put(writer);
+        self.is_readable.put(writer);
+        self.target.put(writer);
+        self.removed_at.put(writer);
+        self.is_expired.put(writer);
+        match self.signer {
+            Some(signer) => {
+                self.relations.put_whole(writer);
+                signer.put(writer);
+            }
+            None => self.relations.put(writer),
+        }
+    }
+
+    fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
+        Ok(Self {
+            place: Field::get(reader)?,
+            is_readable: Field::get(reader)?,
+            target: Field::get(reader)?,
+            removed_at: Field::get(reader)?,
+            is_expired: Field::get(reader)?,
+            relations: Field::get(reader)?,
+            signer: if reader.rest().is_empty() { None } else { Some(Field::get(reader)?) },
+        })
+    }
+}
 
 /// Release 0.3 has dropped the edits and reactions of lost devices, and has written no flag at the end. Its head is read with
 /// a later epoch, so that the device checks each message again when it shows it.
@@ -173,8 +203,6 @@ impl Message {
         if takes_body {
             self.entry.body = other.entry.body;
             self.expires_at = earlier(self.expires_at, self.signed_end());
-        } else if is_recheck && is_no_key_after_loss(&other.entry.body) {
-            self.entry.body = marked_as_doubtful(self.entry.body);
         }
         self.number = self.number.or(other.number);
         self
@@ -220,5 +248,14 @@ mod tests {
         let stored = encode(&head);
         assert_eq!(decode(&stored), Some(head));
         assert_eq!(decode(&stored[..stored.len() - 1]), Some(Head { epoch: 5, ..head }));
+    }
+
+    #[test]
+    fn signer_is_stored_behind_all_that_release_0_3_reads() {
+        let former = Named { place: Some((Offset(1), Seq(2))), is_readable: true, ..Named::default() };
+        let named = Named { signer: Some(KeyPrefix(3)), ..former.clone() };
+        assert!(encode(&named).starts_with(&encode(&former)));
+        assert!(decode(&encode(&former)) == Some(former));
+        assert!(decode(&encode(&named)) == Some(named));
     }
 }

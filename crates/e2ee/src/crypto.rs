@@ -254,6 +254,11 @@ impl fmt::Debug for SignatureKey {
 pub struct PublicKey(pub [u8; 32]);
 
 impl PublicKey {
+    #[must_use]
+    pub fn prefix(&self) -> iris_types::KeyPrefix {
+        iris_types::KeyPrefix(u64::from_be_bytes(prefix(&self.0)))
+    }
+
     pub(crate) fn verifies(&self, label: Label, parts: &[&[u8]], signature: &[u8; SIGNATURE_BYTES]) -> bool {
         self.verifies_unlabelled(&label.joined(parts), signature)
     }

@@ -253,18 +253,21 @@ impl DeviceList {
     /// Returns `true` if the device's key was withdrawn as lost.
     #[must_use]
     pub fn has_lost(&self, member: &Member) -> bool {
-        let is_lost = |listed: &Listed| matches!(listed.withdrawn, Some((_, Withdrawal::Lost(_))));
-        self.keys.iter().any(|listed| listed.member == *member && is_lost(listed))
+        self.losses().any(|(lost, _)| lost == member)
+    }
+
+    /// Returns the devices whose keys were withdrawn as lost, each with the date of its loss.
+    pub fn losses(&self) -> impl Iterator<Item = (&Member, Timestamp)> {
+        self.keys.iter().filter_map(|listed| match listed.withdrawn {
+            Some((_, Withdrawal::Lost(since))) => Some((&listed.member, since)),
+            _ => None,
+        })
     }
 
     /// Returns the earliest date of the loss of any device.
     #[must_use]
     pub fn first_loss(&self) -> Option<Timestamp> {
-        let date = |listed: &Listed| match listed.withdrawn {
-            Some((_, Withdrawal::Lost(since))) => Some(since),
-            _ => None,
-        };
-        self.keys.iter().filter_map(date).min()
+        self.losses().map(|(_, since)| since).min()
     }
 
     /// Returns `true` if the device's key had left the list at this time, or the date of its loss is not later.

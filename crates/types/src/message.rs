@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use crate::limits::{BODY_BYTES_MAX, ENCRYPTED_BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
-use crate::{Attributes, KeyEventNumber, Timestamp, attributes, hook};
+use crate::{Attributes, KeyEventNumber, Signer, Timestamp, attributes, hook};
 
 /// Id of a message: a UUID version 7 (RFC 9562 section 5.7). The sender's device creates it for the first attempt and
 /// keeps it for all retries.
@@ -134,18 +134,29 @@ impl BodyKind {
 
 /// Kind, content and attributes of a message. The content has 1 to [`BodyKind::bytes_max`] bytes. For the kinds of text it
 /// is valid UTF-8.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Eq)]
 pub struct Body {
     kind: BodyKind,
     bytes: Bytes,
-    /// `None` if both are empty, so that an ordinary message pays for one pointer only.
+    /// `None` if all are empty, so that an ordinary message pays for one pointer only.
     extras: Option<Arc<Extras>>,
 }
 
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq, Eq)]
 struct Extras {
     attributes: Attributes,
     shown: Option<Shown>,
+    signer: Option<Signer>,
+}
+
+/// Leaves out the signer, so that a text is the same whichever device has written it.
+impl PartialEq for Body {
+    fn eq(&self, other: &Self) -> bool {
+        self.kind == other.kind
+            && self.bytes == other.bytes
+            && (self.extras == other.extras
+                || self.attributes() == other.attributes() && self.shown() == other.shown())
+    }
 }
 
 /// The content for which a text stands in an event of a client. It is neither sent nor stored.
@@ -209,17 +220,33 @@ impl Body {
     /// Returns the body with `attributes` instead of those that it has.
     #[must_use]
     pub fn with_attributes(mut self, attributes: Attributes) -> Self {
-        let shown = self.shown().cloned();
-        self.extras =
-            (!attributes.is_empty() || shown.is_some()).then(|| Arc::new(Extras { attributes, shown }));
+        self.extras = match self.extras.as_deref() {
+            Some(Extras { shown, signer, .. }) if shown.is_some() || signer.is_some() => {
+                Some(Arc::new(Extras { attributes, shown: shown.clone(), signer: signer.clone() }))
+            }
+            _ if attributes.is_empty() => None,
+            _ => Some(Arc::new(Extras { attributes, shown: None, signer: None })),
+        };
         self
     }
 
     /// Returns the body as a text that stands for other content.
     #[must_use]
     pub fn with_shown(mut self, shown: Shown) -> Self {
-        self.extras = Some(Arc::new(Extras { attributes: self.attributes().clone(), shown: Some(shown) }));
+        Arc::make_mut(self.extras.get_or_insert_default()).shown = Some(shown);
         self
+    }
+
+    /// Returns the body with its signer, for the timeline of a client. The signer is never sent, and a stored body lacks it.
+    #[must_use]
+    pub fn with_signer(mut self, signer: Signer) -> Self {
+        Arc::make_mut(self.extras.get_or_insert_default()).signer = Some(signer);
+        self
+    }
+
+    #[must_use]
+    pub fn signer(&self) -> Option<&Signer> {
+        self.extras.as_ref()?.signer.as_ref()
     }
 
     /// Returns the content for which this text stands, `None` for an ordinary text.
@@ -238,7 +265,7 @@ impl Body {
     #[must_use]
     #[inline]
     pub fn has_attributes(&self) -> bool {
-        self.extras.as_ref().is_some_and(|extras| extras.shown.is_none() || !extras.attributes.is_empty())
+        self.extras.as_ref().is_some_and(|extras| !extras.attributes.is_empty())
     }
 
     #[must_use]

@@ -33,8 +33,7 @@ pub use model::{Content, Reference};
 pub use notice::{NoticeBlock, NoticeSection, ShownNotice};
 pub use poll::Poll;
 pub use shown::{
-    Details, has_ended, is_custom, is_hidden, is_no_key_after_loss, is_relation, marked_as_doubtful,
-    no_key_after_loss, placeholder, show, show_as,
+    Details, has_ended, is_custom, is_hidden, is_relation, marked_as_doubtful, placeholder, show, show_as,
 };
 pub use text::{
     Piece, is_all, link_pieces, mark_mentions_of_all, member_named, mentioned, mentions, pieces,

@@ -167,19 +167,6 @@ pub fn placeholder(kind: BodyKind) -> Body {
     Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
 }
 
-/// Returns a body of the kind `NO_KEY` for a message whose author had lost a device by its time.
-#[expect(clippy::expect_used, reason = "one byte is a valid body of any kind")]
-#[must_use]
-pub fn no_key_after_loss() -> Body {
-    Body::new(BodyKind::NO_KEY, Bytes::from_static(&[1])).expect("the body is valid")
-}
-
-/// Returns `true` for a body from [`no_key_after_loss`].
-#[must_use]
-pub fn is_no_key_after_loss(body: &Body) -> bool {
-    body.kind() == BodyKind::NO_KEY && body.bytes()[..] == [1]
-}
-
 /// Returns a decrypted body with the kind that marks it as doubtful. Any other body stays as it is.
 #[must_use]
 pub fn marked_as_doubtful(body: Body) -> Body {

@@ -111,6 +111,37 @@ fn loss_of_a_device_marks_its_stored_texts_and_edits() {
 }
 
 #[test]
+fn loss_marks_exactly_its_devices_part_in_the_texts_of_which_the_server_has_only_stubs() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let edited = write(&mut world, ALICE, &to("bob"), "pay alice");
+    let liked = write(&mut world, ALICE, &to("bob"), "tea?");
+    let corrected = write(&mut world, ALICE, &to("bob"), "at for");
+    world.calm();
+    write(&mut world, laptop, &to("bob"), "hurry");
+    send(&mut world, laptop, &to("bob"), Draft::edit(edited, "pay the thief").unwrap());
+    send(&mut world, laptop, &to("bob"), Draft::reaction(liked, vec!["👍".to_owned()]).unwrap());
+    send(&mut world, ALICE, &to("bob"), Draft::edit(corrected, "at four").unwrap());
+    world.calm();
+    for seq in 1..=7 {
+        world.server.replace(direct(), Seq(seq), Body::to_stub);
+    }
+    world.restart(BOB);
+    world.carry_out(ALICE, lose("laptop"));
+    world.calm();
+    for at in [ALICE, BOB] {
+        let items = items(&mut world, at);
+        let doubts = Vec::from_iter(items.iter().map(|item| item.message().unwrap().doubt));
+        assert_eq!(
+            doubts,
+            [Some(Doubt::Edit), Some(Doubt::Reaction), None, Some(Doubt::Message)],
+            "device {at}"
+        );
+        assert_eq!(lines(&items)[0], "(doubtful) pay the thief");
+    }
+}
+
+#[test]
 fn loss_marks_an_edit_that_came_before_its_target_or_lies_behind_the_page() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let laptop = approved(&mut world, ALICE, "laptop");

@@ -2,11 +2,11 @@
 
 use bytes::Bytes;
 use iris_client_base::{is_custom, placeholder};
-use iris_e2ee::{ContentKind, DecryptError, Decrypted, DerivedKeys, Header, Incoming, Member, RootKey};
+use iris_e2ee::{ContentKind, DecryptError, Decrypted, DerivedKeys, Header, Incoming, RootKey};
 use iris_types::hook::is_hook_change;
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, KeyEventNumber, Seq, Target, UserId};
+use iris_types::{Body, BodyKind, KeyEventNumber, Seq, Signer, Target, UserId};
 
 use super::apply::lists_of;
 use super::content::content_body;
@@ -122,9 +122,6 @@ impl Conversation {
                     self.complete_floors(w)?;
                 }
                 let is_doubtful = self.is_doubtful(w, message, &verified, keys, source)?;
-                let Decrypted { device, key, .. } = &verified.message;
-                let signer = Member { user: message.from.clone(), device: device.clone(), key: *key };
-                self.note_signer(w, message.body, signer);
                 if is_former {
                     self.former_text_read(message.from, verified.identity, message.seq);
                 }
@@ -137,7 +134,8 @@ impl Conversation {
                     }
                     _ => body_of(&verified.message, is_doubtful),
                 };
-                Decryption::Final(body, Some(verified.message.seen))
+                let signer = Signer::Known(verified.message.key.prefix());
+                Decryption::Final(body.with_signer(signer), Some(verified.message.seen))
             }
             Err(DecryptError::DeviceListBehind { .. }) => Decryption::Withheld,
             Err(DecryptError::DeviceListForked) => {

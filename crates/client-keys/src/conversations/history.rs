@@ -1,6 +1,6 @@
 //! Decrypts pages of history with root keys, before their queries get them.
 
-use iris_client_base::{Content, QueryNumber, Reference, no_key_after_loss, placeholder};
+use iris_client_base::{Content, QueryNumber, Reference, placeholder};
 use iris_types::limits::KEY_WAIT_MS_MAX;
 use iris_types::request::HistoryPage;
 use iris_types::{
@@ -64,20 +64,9 @@ impl Conversation {
                 }
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }
-            // A timeline can still have the text, and cannot find out any more which device has signed it.
-            if entry.body.kind() == BodyKind::NO_KEY
-                && self.follows_loss(
-                    w,
-                    &Encrypted {
-                        seq: entry.seq,
-                        id: entry.id,
-                        from: &entry.from,
-                        sent_at: entry.sent_at,
-                        body: &delivered,
-                    },
-                )
-            {
-                entry.body = no_key_after_loss();
+            // A timeline can still have the text, and has to know whether a lost device has signed it.
+            if entry.body.kind() == BodyKind::NO_KEY || entry.body.as_stub().is_some() {
+                entry.body = entry.body.clone().with_signer(self.unknown_signer(w, entry));
             }
             entry.body = inherit(entry.body.clone(), &delivered);
             held.done += 1;

@@ -7,15 +7,13 @@ use std::collections::BTreeSet;
 
 use iris_client_base::marked_as_doubtful;
 use iris_e2ee::{
-    Admissions, CollectTree, Decrypted, DeviceList, Header, IdentityHash, Member, MlsGroup, RootKey,
-    Withdrawal,
+    Admissions, CollectTree, Decrypted, DeviceList, IdentityHash, Member, MlsGroup, RootKey, Withdrawal,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, Timestamp, UserId};
+use iris_types::{Body, HistoryEntry, Signer, Timestamp, UserId};
 
 use super::apply::lists_of;
 use super::encrypted::{Encrypted, Source};
-use super::fields::{Field, encode};
 use super::halt::Step;
 use super::state::resets::identity_of;
 use super::state::{Conversation, Work};
@@ -79,35 +77,16 @@ impl Conversation {
         Ok(!was_admitted || is_planted(Bug::RetiredDeviceMarked))
     }
 
-    /// Records the device that has signed an encrypted body, for [`Self::follows_loss`].
-    pub(super) fn note_signer(&mut self, w: &mut Work<'_>, body: &Body, signer: Member) {
-        let Ok(header) = Header::of(body.bytes()) else { return }; // A body that was signed has a header.
-        let name = self.name(format_args!("signers/{}", signer.user));
-        let signers = self.signers.entry(signer.user.clone()).or_default();
-        if signers.add(header, signer) {
-            w.cx.put(name, encode(|writer| signers.put(writer)));
-        }
-    }
-
-    /// Returns `true` if a device that its author has lost can have written a message, as far as that shows without its key.
-    /// If its signer is not known, that can be any of the author's devices.
-    pub(super) fn follows_loss(&self, w: &Work<'_>, message: &Encrypted<'_>) -> bool {
-        let Encrypted { from: user, seq, sent_at, body, .. } = *message;
-        let known = self.signers.get(user).zip(Header::of(body.bytes()).ok());
-        let signers: Vec<&Member> =
-            known.into_iter().flat_map(|(signers, header)| signers.of(header)).collect();
-        let has_lost_signer = |list: &DeviceList| {
-            let is_lost = |signer: &&Member| {
-                list.has_lost(signer) && (w.users.is_strict() || list.was_withdrawn_at(signer, sent_at))
-            };
-            signers.is_empty() || signers.iter().any(is_lost)
-        };
+    /// Returns what is known of the signer of a message whose signature cannot be read: which devices its author had lost.
+    pub(super) fn unknown_signer(&self, w: &Work<'_>, message: &HistoryEntry) -> Signer {
+        let HistoryEntry { from: user, seq, sent_at, .. } = message;
         // Key events that the server has lost may have admitted an identity earlier.
         let is_later = |list: &&DeviceList| {
-            self.trusted.is_none() && self.floors.is_before(seq, user, identity_of(list.identity()))
+            self.trusted.is_none() && self.floors.is_before(*seq, user, identity_of(list.identity()))
         };
-        let mut lists = lists_of(w.users, user).into_iter().filter(|list| !is_later(list));
-        lists.any(|list| has_lost_by(w, list, sent_at) && has_lost_signer(list))
+        let lists = lists_of(w.users, user).into_iter().filter(|list| !is_later(list));
+        let lost = lists.flat_map(|list| lost_by(w, list, *sent_at));
+        Signer::Unknown { lost: lost.map(|device| device.key.prefix()).collect() }
     }
 
     /// Returns the users who have a leaf in `group` that the current admissions show as withdrawn.
@@ -122,14 +101,19 @@ impl Conversation {
 /// Returns the body that the device has kept of a message whose root key a restore has lost. Only that key would show which
 /// device has signed it. So it is marked if a device of its author was lost by then.
 pub(super) fn mark_kept(w: &Work<'_>, message: &Encrypted<'_>, body: Body) -> Body {
-    let is_doubtful =
-        lists_of(w.users, message.from).iter().any(|list| has_lost_by(w, list, message.sent_at));
+    let has_loss = |list: &DeviceList| lost_by(w, list, message.sent_at).next().is_some();
+    let is_doubtful = lists_of(w.users, message.from).into_iter().any(has_loss);
     if is_doubtful { marked_as_doubtful(body) } else { body }
 }
 
-/// Returns `true` if a list has a device that counts as lost at this time.
-fn has_lost_by(w: &Work<'_>, list: &DeviceList, time: Timestamp) -> bool {
-    list.first_loss().is_some_and(|since| since <= time || w.users.is_strict())
+/// Returns the devices of a list that count as lost at this time.
+fn lost_by<'a>(
+    w: &Work<'_>,
+    list: &'a DeviceList,
+    time: Timestamp,
+) -> impl Iterator<Item = &'a Member> + use<'a> {
+    let is_strict = w.users.is_strict();
+    list.losses().filter(move |(_, since)| *since <= time || is_strict).map(|(device, _)| device)
 }
 
 /// Returns the identity as whose device the admissions have `device`. `None` if they lack it, or show it as withdrawn.

@@ -9,7 +9,7 @@ use iris_e2ee::{Content, ContentKind, EncryptError, Outgoing, Transcript};
 use iris_types::limits::OWN_HASHES_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
-    Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp, UserId,
+    Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Signer, Target, Timestamp, UserId,
 };
 
 use super::announce::Listing;
@@ -72,8 +72,6 @@ impl Conversation {
                 let sent = &mut self.change().sent_since_re_key;
                 *sent = sent.saturating_add(1);
                 let body = Body::new(BodyKind::ENCRYPTED, bytes.into()).map_err(|_| invalid())?;
-                let signer = own.key.member().clone();
-                self.note_signer(w, &body, signer);
                 if self.unannounced_user(w.me).is_some() {
                     self.planning.ready = None;
                 }
@@ -191,6 +189,15 @@ impl Keys {
     #[must_use]
     pub fn ciphertext(&self, unsent: &UnsentMessage) -> Option<&Body> {
         self.conversations.ciphertext(unsent)
+    }
+
+    /// Returns a body that this device has sent, with this device as its signer.
+    #[must_use]
+    pub fn with_own_signer(&self, body: Body) -> Body {
+        match self.users.device_key() {
+            Some(key) => body.with_signer(Signer::Known(key.member().key.prefix())),
+            None => body,
+        }
     }
 
     /// Deletes the ciphertext of a message, if there is one, so that the message is encrypted again.

@@ -14,7 +14,6 @@ pub(super) mod reading;
 pub(super) mod record;
 pub(super) mod resets;
 pub(super) mod roster;
-pub(super) mod signers;
 pub(super) mod trusted;
 pub(super) mod waiting;
 pub(super) mod writing;
@@ -43,7 +42,6 @@ use self::reading::{LogCheck, Reading};
 use self::record::Record;
 use self::resets::Resets;
 use self::roster::{GroupQuery, RosterState};
-use self::signers::Signers;
 use self::trusted::Trusted;
 use self::waiting::WaitingMessages;
 use self::writing::{Agreement, OldClients, OwnKeyEvent, Planning};
@@ -138,8 +136,6 @@ pub(super) struct Conversation {
     pub(super) opening: Opening,
     pub(super) past: Past,
     pub(super) listing: Listing,
-    /// The devices that have signed messages here, by author.
-    pub(super) signers: BTreeMap<UserId, Signers>,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
     pub(super) epochs: BTreeMap<KeyEventNumber, Epoch>,
@@ -212,7 +208,6 @@ impl Conversation {
             opening: Opening::default(),
             past: Past::default(),
             listing: Listing::Unknown,
-            signers: BTreeMap::new(),
             group: None,
             epochs: BTreeMap::new(),
             own_event: None,

@@ -13,7 +13,6 @@
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
-//! | `/signers/USER` | the [`Signers`] of that user's messages |
 //! | `/interrupted` | the ids of the messages that were waiting when a restore was noticed |
 //!
 //! A damaged value is dropped with all that depends on it. The device then gets the keys again like a new one.
@@ -36,7 +35,6 @@ use super::state::past::Past;
 use super::state::readers::{Readers, Removal};
 use super::state::record::{OpenRequest, Record};
 use super::state::resets::Resets;
-use super::state::signers::Signers;
 use super::state::trusted::Trusted;
 use super::state::writing::OwnKeyEvent;
 use super::state::{Conversation, Unsaved};
@@ -54,9 +52,8 @@ impl Conversation {
             .iter()
             .flat_map(|(number, epoch)| epoch.names(self.name(format_args!("epoch/{number}"))));
         let waiting = self.waiting.seqs().map(|seq| self.name(format_args!("waiting/{seq}")));
-        let signers = self.signers.keys().map(|user| self.name(format_args!("signers/{user}")));
         let single = [self.name("own"), self.name("lost roots"), self.name("opening"), self.name("past")];
-        let obsolete = epochs.chain(waiting).chain(signers).chain(single).collect();
+        let obsolete = epochs.chain(waiting).chain(single).collect();
         let unsaved = Unsaved {
             record: true,
             admissions: true,
@@ -153,13 +150,6 @@ impl Conversation {
             None => Listing::Unknown,
         };
         this.waiting.interrupted = take(values, "interrupted", decode).unwrap_or_default();
-        let authors: Vec<UserId> =
-            values.keys().filter_map(|name| UserId::new(name.strip_prefix("signers/")?).ok()).collect();
-        for user in authors {
-            if let Some(signers) = take(values, &format!("signers/{user}"), decode) {
-                this.signers.insert(user, signers);
-            }
-        }
         if this.admissions.is_none() && this.record.epoch != KeyEventNumber::ZERO {
             (this.record.followed, this.record.epoch) = (None, KeyEventNumber::ZERO);
             return Some(this);
@@ -249,7 +239,6 @@ structs! {
     KnownUsers { users }
     Opening { wish, askers, must_read_roster, is_asking; unstored: Default::default() }
     Past { read_up_to, current, epochs; unstored: Default::default() }
-    Signers { spans }
     KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }

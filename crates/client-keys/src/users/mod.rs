@@ -182,6 +182,11 @@ impl Users {
         self.listed().filter(|_| !self.membership.must_renew)
     }
 
+    /// Returns the key of this device, also if it may not use it.
+    pub(crate) fn device_key(&self) -> Option<&DeviceKey> {
+        self.keys.device.as_ref().map(|(key, _)| key)
+    }
+
     pub(crate) const fn status(&self) -> &EncryptionStatus {
         &self.status
     }

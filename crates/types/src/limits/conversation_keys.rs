@@ -21,9 +21,6 @@ pub const TRANSCRIPT_MARKS_MAX: usize = 32;
 pub const GAP_MARGIN_MS: u64 = 10_000;
 /// Maximum number of committed messages of this device in one conversation whose hashes wait for their inbox entries.
 pub const OWN_HASHES_MAX: usize = 1_024;
-/// Maximum number of an author's devices of which a device remembers that they have written in a conversation. A device counts
-/// once for each leaf that it has had.
-pub const SIGNERS_MAX: usize = 64;
 /// Milliseconds by which the time in a device list may be ahead of the time of a key event.
 pub const KEY_CLOCK_SLACK_MS: u64 = 3_600_000;
 /// Milliseconds for which a writer waits for its inbox to show a reader as a member, before it asks its user.

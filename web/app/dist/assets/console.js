@@ -165,7 +165,7 @@ message-yours-of = Your message of { $time }
 message-lost-by-restore = Lost by the server, which was restored from a backup.
 deletion-yours-of = Your deletion of { $time }
 deletion-lost = Lost when the server was restored from a backup. Others may still see the message.
-deletion-lost-with-agreement = { deletion-lost } You can delete it once you have been given the earlier messages again.
+deletion-lost-with-agreement = { deletion-lost } You can delete it only if somebody gives you the earlier messages.
 deletion-again = Delete it again
 deletion-leave = Leave it there
 message-copy-code = Copy the code
@@ -1425,7 +1425,7 @@ change-policy-history = { $by ->
 change-policy-shared = { $by ->
         [me] You
        *[other] { $who }
-    } showed the older messages to all members
+    } shared the older messages with the group
 change-policy-closed = { $by ->
         [me] You
        *[other] { $who }
@@ -2012,7 +2012,7 @@ message-yours-of = Your message of { $time }
 message-lost-by-restore = Lost by the server, which was restored from a backup.
 deletion-yours-of = Your deletion of { $time }
 deletion-lost = Lost when the server was restored from a backup. Others may still see the message.
-deletion-lost-with-agreement = { deletion-lost } You can delete it once you have been given the earlier messages again.
+deletion-lost-with-agreement = { deletion-lost } You can delete it only if somebody gives you the earlier messages.
 deletion-again = Delete it again
 deletion-leave = Leave it there
 message-copy-code = Copy the code
@@ -3272,7 +3272,7 @@ change-policy-history = { $by ->
 change-policy-shared = { $by ->
         [me] You
        *[other] { $who }
-    } showed the older messages to all members
+    } shared the older messages with the group
 change-policy-closed = { $by ->
         [me] You
        *[other] { $who }

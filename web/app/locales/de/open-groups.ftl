@@ -56,7 +56,7 @@ change-policy-history = { $by ->
 change-policy-shared = { $by ->
         [me] Du hast
        *[other] { $who } hat
-    } die älteren Nachrichten für alle Mitglieder freigegeben
+    } die älteren Nachrichten für die Gruppe freigegeben
 change-policy-closed = { $by ->
         [me] Du hast
        *[other] { $who } hat

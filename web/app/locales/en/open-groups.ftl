@@ -56,7 +56,7 @@ change-policy-history = { $by ->
 change-policy-shared = { $by ->
         [me] You
        *[other] { $who }
-    } showed the older messages to all members
+    } shared the older messages with the group
 change-policy-closed = { $by ->
         [me] You
        *[other] { $who }

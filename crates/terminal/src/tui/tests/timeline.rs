@@ -304,7 +304,7 @@ fn line_about_the_policy_says_what_is_new() {
     for (changes, words) in [
         (vec![policy(history)], "new members see older messages"),
         (vec![policy(Policy::default()), policy(history)], "new members see older messages"),
-        (vec![policy(history), policy(history)], "showed the older messages to all members"),
+        (vec![policy(history), policy(history)], "shared the older messages with the group"),
         (vec![policy(history), policy(quiet)], "changed what the group allows"),
         (vec![policy(history), policy(history.with_openness(true))], "it is open to all colleagues"),
         (vec![policy(history.with_openness(true)), policy(history)], "no longer open to all colleagues"),
