@@ -245,8 +245,7 @@ function MemberLine({ app, group, member, note, isAsking, mine, act, confirm }: 
     <li class="member">
       <Avatar name={displayName(user)} of={{ user }} size="s" />
       <span class="member-name">
-        <PersonName user={user} />
-        {user === app.user && <small> {t('group-you')}</small>}
+        <PersonName user={user} mark={user === app.user ? t('group-you') : undefined} />
         {role === 'invited' && <small> {t(isAsking ? 'open-groups-asks' : 'group-invited')}</small>}
         {note && <small class="member-note">{note}</small>}
       </span>

@@ -57,12 +57,13 @@ export function useEnter(text: string, typed: Typed, take: (user: string) => voi
   };
 }
 
-/** A person's display name, and the user name if it differs, because two people may have one display name. */
-export function PersonName({ user }: { user: string }) {
+/** A person's display name, and the user name if it differs, because two people may have one display name. `mark` follows the first. */
+export function PersonName({ user, mark }: { user: string; mark?: string | undefined }) {
   const name = displayName(user);
   return (
     <span>
       <bdi>{name}</bdi>
+      {mark && <small> {mark}</small>}
       {name !== user && <small class="hint"> {user}</small>}
       <BotMark user={user} />
     </span>
