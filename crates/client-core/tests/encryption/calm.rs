@@ -182,3 +182,31 @@ fn new_device_knows_where_encryption_began() {
     let tablet = later_device(&mut world, "tablet");
     assert_eq!(state(&mut world, tablet, &to("bob")).encrypted_from, Some(Seq(2)));
 }
+
+#[test]
+fn member_who_returns_trusts_whom_a_device_has_admitted_meanwhile_before_it_was_signed_out() {
+    let mut world = world_of(&["alice", "bob", "carol"]);
+    let (alice, bob, carol) = (0, 1, 2);
+    let (group, tea) = create_group(&mut world, alice, Policy::ADMINS_ADD, &["bob"]);
+    say(&mut world, alice, &tea, "one");
+    world.calm();
+    world.turn_off(bob);
+    change(&mut world, alice, group, GroupChange::Remove(user("bob")));
+    change(&mut world, alice, group, GroupChange::Add(user("carol")));
+    let laptop = approved(&mut world, alice, "laptop");
+    world.turn_off(alice);
+    remove(&mut world, laptop, "phone", false);
+    // Bob learns of the sign-out while the key log ends with his removal for him.
+    say(&mut world, laptop, &to("bob"), "come back");
+    world.restart(bob);
+    world.calm();
+    assert_eq!(history(&mut world, bob, &tea), ["one"]);
+    change(&mut world, laptop, group, GroupChange::Add(user("bob")));
+    say(&mut world, carol, &tea, "two");
+    world.calm();
+    say(&mut world, bob, &tea, "three");
+    world.calm();
+    assert_eq!(read(&world, bob, group), ["one", "two", "three"]);
+    assert_eq!(read(&world, carol, group), ["two", "three"]);
+    assert_quiet(&world);
+}

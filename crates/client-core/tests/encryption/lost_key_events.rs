@@ -181,6 +181,28 @@ fn message_that_comes_before_the_restored_key_log_is_not_tried_with_the_keys_of_
 }
 
 #[test]
+fn messages_that_outwait_the_restored_key_log_are_not_called_forged() {
+    let mut world = alice_and_bob(true);
+    let backup = world.server.clone();
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.calm();
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "one");
+    say(&mut world, ALICE, &to("bob"), "two");
+    world.calm();
+    world.turn_off(ALICE);
+    world.server.key_log(direct()).is_stalled = true;
+    world.restart(BOB);
+    world.run_for_ms(4 * KEY_WAIT_MS_MAX);
+    world.server.key_log(direct()).is_stalled = false;
+    world.calm();
+    assert_eq!(read(&world, BOB, direct()), ["lost", "one", "two"]);
+    assert_quiet(&world);
+}
+
+#[test]
 fn new_identity_gets_the_root_key_of_its_first_key_epoch_whose_number_a_lost_one_had() {
     let mut world = alice_and_bob(true);
     let laptop = approved(&mut world, ALICE, "laptop");

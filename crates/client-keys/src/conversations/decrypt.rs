@@ -45,6 +45,11 @@ impl Conversation {
         if message.body.attributes().quiet && !w.users.former_lists(message.from).is_empty() {
             self.complete_floors(w)?;
         }
+        // A contradiction raises an alarm only once the key log is read, however long that takes.
+        let may_be_outdated = match source {
+            Source::Inbox { has_read_log } => !has_read_log,
+            Source::Waiting | Source::History => self.is_following(),
+        };
         let number = self.epoch_number(named).filter(|_| source != Source::History);
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
             let steps = epoch.keys.steps_to(header);
@@ -58,9 +63,7 @@ impl Conversation {
             };
             match attempt {
                 // A restore may have given the number of this key epoch to another.
-                Err(DecryptError::WrongKey | DecryptError::KeyDeleted)
-                    if source == (Source::Inbox { has_read_log: false }) =>
-                {
+                Err(DecryptError::WrongKey | DecryptError::KeyDeleted) if may_be_outdated => {
                     return Ok(Decryption::Withheld);
                 }
                 // Messages that got new ids can overtake each other, so a deleted key alone proves nothing.
@@ -83,8 +86,7 @@ impl Conversation {
             match with_lists(w, message, (since, steps), |keys, incoming| keys.decrypt(&root, incoming))? {
                 // The device was in the key epoch that the message names, so no other root key can be the right one.
                 Err(DecryptError::WrongKey) if number == tried && self.known_roots.is_from_mls(&root) => {
-                    let is_unread = source == (Source::Inbox { has_read_log: false });
-                    return Ok(if is_unread { Decryption::Withheld } else { self.reject(w, message) });
+                    return Ok(if may_be_outdated { Decryption::Withheld } else { self.reject(w, message) });
                 }
                 Err(DecryptError::WrongKey) => {}
                 attempt => {
@@ -94,7 +96,7 @@ impl Conversation {
                     // Without a valid key it cannot read the key log, and so has not noticed such a loss.
                     let is_whole = is_whole && w.users.own().is_some();
                     if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root, named) {
-                        if source == (Source::Inbox { has_read_log: false }) {
+                        if may_be_outdated {
                             return Ok(Decryption::Withheld);
                         }
                         self.report_fork(w, message.seq, message.from);

@@ -144,6 +144,10 @@ impl Conversation {
         self.change().removed_founders.clear();
         std::mem::take(&mut self.record.removed).into_iter().for_each(|user| self.depart(user));
         let Some(admissions) = &self.admissions else { return }; // Nobody is admitted.
+        // For a former member the key log ends early. The key events that a return shows may be older than these lists.
+        if self.record.departed.contains(w.me) {
+            return;
+        }
         let newer = admissions.users.iter().filter_map(|(user, admission)| {
             let list = w.users.lists().get(user)?;
             let is_newer =
