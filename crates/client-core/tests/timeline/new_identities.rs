@@ -338,6 +338,47 @@ fn device_that_has_lost_its_root_keys_marks_only_the_texts_of_the_lost_device() 
 }
 
 #[test]
+fn device_outside_the_key_epoch_knows_the_floor_of_a_user_whose_first_identity_no_key_event_has_named() {
+    let mut world = world_with_timelines(&["alice"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    world.calm();
+    let (group, tea) = create_group(&mut world, ALICE, OPEN, &["bob"]);
+    say(&mut world, ALICE, &tea, "early");
+    world.calm();
+    // The laptop becomes idle, and is left out.
+    world.turn_off(laptop);
+    world.change_keys("alice", |keys| keys.sessions.retain(|device| device.as_str() != "laptop"));
+    change_epoch(&mut world, ALICE, &tea);
+    world.turn_off(ALICE);
+    // Bob signs in and starts over, and neither of his identities gets as far as the key log.
+    world.server.key_log(group).is_stalled = true;
+    let first = add(&mut world, "bob", "phone");
+    world.calm();
+    let new = start_over(&mut world, first);
+    world.turn_off(new);
+    world.server.key_log(group).is_stalled = false;
+    // The phone comes before his user key, and so leaves his first box to the laptop.
+    let keys = world.server.keys_of(&user("bob"));
+    let whole = keys.clone();
+    keys.entries.pop();
+    keys.values.clear();
+    world.restart(ALICE);
+    change_epoch(&mut world, ALICE, &tea);
+    say(&mut world, ALICE, &tea, "late");
+    world.calm();
+    world.turn_off(ALICE);
+    *world.server.keys_of(&user("bob")) = whole;
+    world.restart(laptop);
+    world.calm();
+    say(&mut world, laptop, &tea, "last");
+    world.restart(new);
+    world.calm();
+    let shown = shown(&mut world, new, &tea);
+    assert_eq!(shown.first().map(String::as_str), Some(CLOSED));
+    assert_eq!(shown[shown.len() - 2..], ["late", "last"]);
+}
+
+#[test]
 fn long_history_comes_in_several_boxes() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     write(&mut world, ALICE, &to("bob"), "first");

@@ -207,7 +207,23 @@ impl Conversation {
             }
             None => admissions.check_signer(signer, &lists).is_ok(),
         })?;
+        if let Some(before) = before {
+            self.read_first_lists(w, before, &admissions)?;
+        }
         Ok(Signed { event, header, admissions })
+    }
+
+    /// Has the device lists read of the users who had no keys `before`, and have some in `next`. Only the list shows whether
+    /// such a user has started over meanwhile, and so has a floor.
+    fn read_first_lists(&self, w: &mut Work<'_>, before: &Admissions, next: &Admissions) -> Step {
+        let mut read = Ok(());
+        for (user, _) in before.users.iter().filter(|(_, admission)| admission.list.is_none()) {
+            let mark = next.users.get(user).and_then(|admission| admission.list);
+            if mark.is_some_and(|mark| !knows(w.users, user, mark)) {
+                read = read.and(self.read_list(w, user));
+            }
+        }
+        read
     }
 
     /// Returns a range of the MLS content.
