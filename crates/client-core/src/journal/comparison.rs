@@ -124,9 +124,12 @@ impl Comparison {
             if self.is_suspicion && sought.is_hidden_in(page) {
                 continue;
             }
-            if !found.is_some_and(|entry| sought.is(entry)) {
+            let Some(entry) = found.filter(|entry| sought.is(entry)) else {
                 self.missing.push(sought);
-            } else if sought.place.after_entry < self.anchors_before {
+                continue;
+            };
+            // A copy of this device can have sent the message again into the same place. Only the time shows that.
+            if sought.place.after_entry < self.anchors_before && entry.sent_at == sought.place.sent_at {
                 anchor = anchor.max(sought.place.seq);
             }
         }
@@ -187,6 +190,26 @@ mod tests {
         let mut comparison = Comparison::new(vec![sought], Vec::new(), Offset(5), is_suspicion);
         comparison.take_page(&page);
         !comparison.missing.is_empty()
+    }
+
+    #[test]
+    fn message_that_has_got_its_old_place_at_another_time_proves_nothing_about_earlier_ones() {
+        let bob = UserId::new("bob").unwrap();
+        let id = |seq| MessageId::from_parts(Timestamp(1), [seq; 10]);
+        let sought = |seq: u8| Sought {
+            subject: Subject::Message(MessageNumber(seq.into())),
+            author: bob.clone(),
+            place: Place { id: id(seq), seq: Seq(seq.into()), sent_at: Timestamp(2), after_entry: Offset(4) },
+        };
+        for (sent_at, goes_on) in [(Timestamp(2), false), (Timestamp(3), true)] {
+            let body = Change::Joined.to_body();
+            let entry = HistoryEntry { seq: Seq(2), id: id(2), from: bob.clone(), sent_at, body };
+            let page =
+                HistoryPage { conversation: ConversationId([1; 16]), entries: vec![entry], more: true };
+            let mut comparison = Comparison::new(vec![sought(1), sought(2)], Vec::new(), Offset(5), false);
+            comparison.take_page(&page);
+            assert_eq!(comparison.request(&Target::User(bob.clone())).is_some(), goes_on);
+        }
     }
 
     #[test]
