@@ -231,7 +231,7 @@ impl World {
     }
 
     /// Returns `true` if the device is one of the user's, and the user does not want to remove it.
-    pub(super) fn is_kept(&self, index: usize, person: usize) -> bool {
+    fn is_kept(&self, index: usize, person: usize) -> bool {
         self.encryption.devices[index].person == person
             && !self.encryption.people[person].to_remove.contains_key(&self.devices[index].name)
     }

@@ -141,7 +141,7 @@ impl World {
         user.has_lost_keys = true;
         if is_gone {
             self.switch_off(index);
-            if !self.encryption.ready_devices(person).into_iter().any(|other| self.is_kept(other, person)) {
+            if self.encryption.ready_devices(person).is_empty() {
                 self.install_soon(person, None);
             }
         }
