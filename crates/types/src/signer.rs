@@ -1,4 +1,4 @@
-//! What a client knows of the device that has signed a message.
+//! Identifies the device that has signed a message.
 //!
 //! A device keeps a text for longer than it can read the signature: the server may have only a stub, or the root key may be
 //! lost. So it stores the signer with the text, and compares that with the devices that are reported lost later.
